@@ -47,6 +47,7 @@ final class KeyAuditDetails {
                         .findFirst()
                         .orElseGet(() -> about(AuditAction.of(action), request, KeyReport.NONE, names));
             case KeyRequest.Adding it -> added(it, action, KeyReport.NONE, names);
+            case KeyRequest.ReplaceCertificates it -> about(AuditAction.of(action), it, KeyReport.NONE, names);
             case KeyRequest.ChangingKnown it ->
                 about(AuditAction.of(action), it.scope().slot(), it.key());
         };
@@ -77,6 +78,13 @@ final class KeyAuditDetails {
         if (outcome.isDone() && !report.steps().isEmpty()) {
             return report.steps().stream().map(it -> of(it, slot)).toList();
         }
+        // A rule that has chosen nothing needed no right, so what it might have done must not be recorded as done.
+        if (outcome instanceof Outcome.Done<?>(KeyChangeResult done)
+                && done.objects().isEmpty()
+                && request instanceof KeyRequest.Change it
+                && it.change() instanceof KeyChange.ByRule) {
+            return List.of(about(of(new KeyChange.Edit(List.of(), true)), it, report, names));
+        }
         if (!outcome.isDone() && report.refused().orElse(null) instanceof KeyReport.Refused refused) {
             return List.of(about(of(refused.change()), slot, refused.key()));
         }
@@ -100,6 +108,12 @@ final class KeyAuditDetails {
         return switch (request) {
             case KeyRequest.Adding it ->
                 added(it, whole.name(), report, names)
+                        .with(
+                                outcome instanceof Outcome.Done<?>(KeyChangeResult changed)
+                                        ? result(it, changed)
+                                        : List.of());
+            case KeyRequest.ReplaceCertificates it ->
+                about(AuditAction.of(whole.name()), it, report, names)
                         .with(
                                 outcome instanceof Outcome.Done<?>(KeyChangeResult changed)
                                         ? result(it, changed)
@@ -141,7 +155,7 @@ final class KeyAuditDetails {
         Stream<KeyChange> changes = switch (request) {
             case KeyRequest.Change it -> Stream.of(it.change());
             case KeyRequest.ChangeSecret it -> it.change().changes();
-            case KeyRequest.Adding _, KeyRequest.ChangingKnown _ -> Stream.empty();
+            case KeyRequest.Adding _, KeyRequest.ReplaceCertificates _, KeyRequest.ChangingKnown _ -> Stream.empty();
         };
         return changes.flatMap(change -> asked(change, request, report, names)).toList();
     }
@@ -166,6 +180,7 @@ final class KeyAuditDetails {
                                 about(of(step), slot, request.target(), names).with(List.of(versions(it))));
             case KeyChange.Either it -> asked(it.ifMet(), request, report, names);
             case KeyChange.RequireUnused _ -> Stream.empty();
+            case KeyChange.ByRule it -> asked(it.rule().atMost(), request, report, names);
             case KeyChange.OfOther it -> it.change().steps().map(step -> about(of(step), slot, it.target(), names));
         };
     }
@@ -212,7 +227,11 @@ final class KeyAuditDetails {
     }
 
     private static AuditAction about(AuditAction act, SlotId slot, KeyTarget target, RecordNames names) {
-        return act.with(List.of(detail("slot", slot.value()))).with(names.selectedBy(target.selector()));
+        return act.with(List.of(detail("slot", slot.value())))
+                .with(names.selectedBy(target.selector()))
+                .with(target.version().stream()
+                        .map(it -> detail("versions", it))
+                        .toList());
     }
 
     private static List<Detail> objects(List<ObjectHandle> objects) {

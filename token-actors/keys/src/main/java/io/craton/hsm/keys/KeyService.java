@@ -27,6 +27,7 @@ import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
+import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -48,10 +49,9 @@ import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.token.TokenObject;
-import io.craton.hsm.keys.token.TokenRefusals;
+import io.craton.hsm.keys.token.VersionReader;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.keys.use.PublicKeyVersion;
-import io.craton.hsm.keys.use.VersionDetails;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,17 +166,6 @@ public final class KeyService {
         return token.policy().mayGiveLabel(slot(), Octets.wrap(name.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /**
-     * Refuses unless the caller has the right, so that a request with several changes is not refused halfway.
-     *
-     * @param purpose for example "disable a certificate"
-     */
-    public void require(Right right, Key key, String purpose) {
-        if (!permits(right, key)) {
-            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, purpose, right.text());
-        }
-    }
-
     public ClusterTime time() {
         return access.time();
     }
@@ -274,6 +263,21 @@ public final class KeyService {
         return new KeyCreator(access).importKey(spelling(name), material, properties, 1);
     }
 
+    /** As {@link #generate(String, KeySpec, KeyProperties)}, with changes of the new key in the same commit. */
+    public Key generate(String name, KeySpec spec, KeyProperties properties, List<KeyChange> then) {
+        return new KeyCreator(access).generate(spelling(name), spec, properties, then);
+    }
+
+    /** The same for an imported key. */
+    public Key importKey(String name, SuppliedKey material, KeyProperties properties, List<KeyChange> then) {
+        return new KeyCreator(access)
+                .importKey(
+                        spelling(name),
+                        material,
+                        properties,
+                        properties.creation().followedBy(then));
+    }
+
     public KeyGrants grants() {
         return grants;
     }
@@ -316,10 +320,6 @@ public final class KeyService {
     /** As {@link #softDelete}, but an application may end the waiting period with {@link #purge}. */
     public Key softDeleteUntilPurged(Key key, Duration retention) {
         return access.change(key.selected(), new KeyChange.ScheduleDeletion(retention.toMillis(), true, true));
-    }
-
-    public void purge(Key key) {
-        access.send(key.selected(), new KeyChange.Purge());
     }
 
     /**
@@ -388,7 +388,7 @@ public final class KeyService {
     }
 
     public VersionDetails details(Key.Version version) {
-        return VersionDetails.of(token, version);
+        return new VersionReader(token).details(version);
     }
 
     public KeyRotation rotation() {
@@ -410,11 +410,6 @@ public final class KeyService {
     /** Applies all edits or none. Texts change for the whole key, and the constraints of a version for the selected one. */
     public Key edit(Key key, List<KeyEdit> edits) {
         return access.edit(key, edits);
-    }
-
-    /** As {@link #edit}, for protocols in which each version has texts of its own. */
-    public Key editVersion(Key key, List<KeyEdit> edits) {
-        return access.editVersion(key, edits);
     }
 
     public AccessRequests accessRequests() {

@@ -249,9 +249,15 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      *
      * @param certificates those with its public key become its parts, and get a missing label or ID from the former
      *     certificate or the key. The others are stored as issuers. Empty to remove the certificates.
+     * @param then changes of that version that are made together with it
      */
-    record ReplaceCertificates(SessionHandle session, ObjectHandle key, List<Template> certificates)
-            implements ChangingKnown {
+    record ReplaceCertificates(
+            SessionHandle session, KeyTarget target, List<Template> certificates, List<KeyChange> then)
+            implements Changing {
+        public ReplaceCertificates(SessionHandle session, ObjectHandle key, List<Template> certificates) {
+            this(session, KeyTarget.of(key), certificates, List.of());
+        }
+
         @Override
         public KeyScope scope() {
             return KeyScope.of(session);

@@ -35,6 +35,7 @@ public sealed interface KeyChange {
             case Promote _ -> Stream.of(new CompleteRotation(RotationSchedule.MAX_MILLIS, false));
             case Either it -> Stream.concat(it.ifMet().steps(), it.otherwise().steps());
             case RequireUnused _ -> Stream.empty();
+            case ByRule it -> it.rule().atMost().steps();
             case Single it -> Stream.of(it);
         };
     }
@@ -74,6 +75,9 @@ public sealed interface KeyChange {
 
     /** Changes nothing, and is refused as OTHER_EXISTS if the requester finds this key. */
     record RequireAbsent(KeyTarget other) implements KeyChange {}
+
+    /** Makes the change that the rule chooses, or is refused with its reason. */
+    record ByRule(ChangeRule rule) implements KeyChange {}
 
     /** Changes another key, as a part of the same command. */
     record OfOther(KeyTarget target, KeyChange change) implements Independent {}

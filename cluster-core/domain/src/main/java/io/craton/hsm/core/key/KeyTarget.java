@@ -9,9 +9,14 @@ import java.util.stream.Stream;
  * The key that a change is for. The token's leader finds it in the decision that makes the change. A name means a whole
  * key, so the label of a single version finds nothing.
  *
+ * @param version the number of the version to select in the key that the selector finds
  * @param preconditions are checked in this order
  */
-public record KeyTarget(KeySelector selector, List<Precondition> preconditions) {
+public record KeyTarget(KeySelector selector, Optional<Integer> version, List<Precondition> preconditions) {
+    public KeyTarget(KeySelector selector, List<Precondition> preconditions) {
+        this(selector, Optional.empty(), preconditions);
+    }
+
     public static KeyTarget of(KeySelector selector, Precondition... preconditions) {
         return new KeyTarget(selector, List.of(preconditions));
     }
@@ -28,11 +33,20 @@ public record KeyTarget(KeySelector selector, List<Precondition> preconditions) 
 
     public KeyTarget provided(Precondition... more) {
         return new KeyTarget(
-                selector, Stream.concat(preconditions.stream(), Stream.of(more)).toList());
+                selector,
+                version,
+                Stream.concat(preconditions.stream(), Stream.of(more)).toList());
+    }
+
+    /** A key without this version does not exist for the request. */
+    public KeyTarget inVersion(int number) {
+        return new KeyTarget(selector, Optional.of(number), preconditions);
     }
 
     /** Empty if only the leader can tell. */
     public Optional<ObjectHandle> handle() {
-        return selector instanceof KeySelector.WithHandle(ObjectHandle part) ? Optional.of(part) : Optional.empty();
+        return selector instanceof KeySelector.WithHandle(ObjectHandle part) && version.isEmpty()
+                ? Optional.of(part)
+                : Optional.empty();
     }
 }

@@ -32,7 +32,7 @@ public sealed interface KeyCommand {
             case Create it -> it.creation().changes();
             case AddVersion it -> it.options().stream().flatMap(options -> options.then().stream());
             case ChangeSecret it -> it.change().changes();
-            case ReplaceCertificates _ -> Stream.empty();
+            case ReplaceCertificates it -> it.then().stream();
         };
     }
 
@@ -160,12 +160,18 @@ public sealed interface KeyCommand {
      * Destroys the certificates of the named version, and stores others. Needs a session.
      *
      * @param objects certificates of the key, and of its issuers
+     * @param then changes of that version that are made together with it
      */
-    record ReplaceCertificates(Requester by, KeyTarget target, List<NewObject> objects) implements OfKey {
+    record ReplaceCertificates(Requester by, KeyTarget target, List<NewObject> objects, List<KeyChange> then)
+            implements OfKey {
+        public ReplaceCertificates(Requester by, KeyTarget target, List<NewObject> objects) {
+            this(by, target, objects, List.of());
+        }
+
         @Override
         public KeyCommand resealed(UnaryOperator<NewObject> reseal) {
             return new ReplaceCertificates(
-                    by, target, objects.stream().map(reseal).toList());
+                    by, target, objects.stream().map(reseal).toList(), then);
         }
     }
 }

@@ -34,6 +34,9 @@ public record KeyDecision(
     /** What an answer may spend on the public keys of older versions. It is enough for 230 of RSA-4096. */
     private static final int MAX_PUBLIC_KEY_BYTES = 128 * 1024;
 
+    /** An answer has no longer certificate, so that those of two versions fit into a message. */
+    private static final int MAX_CERTIFICATE_BYTES = 4_096;
+
     /**
      * The answer to a command that is carried out, now or earlier.
      *
@@ -46,7 +49,7 @@ public record KeyDecision(
             return new KeyChangeResult(left.map(it -> withPublicKeys(after, it)), objects, report);
         }
         Optional<Key> key = selectsNew(command) ? created(after, views, objects) : changed(views, objects);
-        return new KeyChangeResult(key.map(it -> withPublicKeys(after, it)), objects, report);
+        return new KeyChangeResult(key.map(it -> withCertificates(after, withPublicKeys(after, it))), objects, report);
     }
 
     /** Whether the answer is about the key or version that the command adds. */
@@ -74,6 +77,31 @@ public record KeyDecision(
                         instanceof KeyQuestion.Found(Key key)
                 ? Optional.of(key).filter(name::isNameOf)
                 : Optional.empty();
+    }
+
+    /** Key Vault's answers show the certificate of the selected version, and the policy that follows from the current one. */
+    private static Key withCertificates(TokenKeys keys, Key key) {
+        ObjectHandle selected = key.selectedVersion().handle();
+        List<Key.Version> versions = key.versions().stream()
+                .map(it -> it.stage() == Key.Stage.CURRENT || it.handle().equals(selected)
+                        ? it.with(it.parts().stream()
+                                .map(part -> withValueOfCertificate(keys, part))
+                                .toList())
+                        : it)
+                .toList();
+        return new Key(key.id(), versions, key.selected(), key.schedule(), key.deletion());
+    }
+
+    private static Key.Part withValueOfCertificate(TokenKeys keys, Key.Part part) {
+        return Optional.of(part)
+                .filter(it -> it.is(ObjectClass.CERTIFICATE))
+                .flatMap(it -> keys.part(it.handle()))
+                .flatMap(it -> it.attributes().bytes(AttributeType.VALUE))
+                .filter(value -> value.length() <= MAX_CERTIFICATE_BYTES)
+                .map(value -> part.with(part.attributes().toBuilder()
+                        .put(AttributeType.VALUE, value)
+                        .build()))
+                .orElse(part);
     }
 
     /** Transit's answers list the public key of every version, which a view has only for two. Newer ones come first. */

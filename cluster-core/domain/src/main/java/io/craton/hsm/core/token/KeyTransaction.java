@@ -151,8 +151,7 @@ final class KeyTransaction {
             case KeyCommand.AddVersion it ->
                 findTarget(it.target()).flatMap(key -> new VersionSequence(this).add(key, it));
             case KeyCommand.ReplaceCertificates it ->
-                findTarget(it.target())
-                        .flatMap(key -> step(key, now -> new KeyDecisions(now, key, clock).replaceCertificates(it)));
+                findTarget(it.target()).flatMap(key -> replaceCertificates(key, it));
             case KeyCommand.ChangeSecret it -> new SecretDecisions(this, it).decide();
         };
     }
@@ -194,15 +193,24 @@ final class KeyTransaction {
         if (now.keys().state().identity().isEmpty()) {
             return Outcome.refused(KeyRefusal.NO_SUCH_KEY);
         }
-        if (wanted.preconditions().isEmpty()
-                && wanted.selector() instanceof KeySelector.WithHandle(ObjectHandle part)) {
+        if (wanted.preconditions().isEmpty() && wanted.handle().orElse(null) instanceof ObjectHandle part) {
             return now.sees(part) ? Outcome.done(part) : Outcome.refused(KeyRefusal.NO_SUCH_KEY);
         }
-        KeyQuestion.Answer answer = new KeyViews(now.keys(), by, clock).answer(new KeyQuestion.Find(wanted.selector()));
+        KeyViews views = new KeyViews(now.keys(), by, clock);
+        KeyQuestion.Answer answer = views.answer(new KeyQuestion.Find(wanted.selector()));
         if (answer instanceof KeyQuestion.Refused(Fault fault, var reason)) {
             return new Outcome.Refused<>(fault, reason);
         }
-        Key key = ((KeyQuestion.Found) answer).key();
+        Key whole = ((KeyQuestion.Found) answer).key();
+        Key key = wanted.version().isEmpty()
+                ? whole
+                : wanted.version()
+                        .flatMap(whole::version)
+                        .flatMap(it -> views.key(it.handle()))
+                        .orElse(null);
+        if (key == null) {
+            return Outcome.refused(KeyRefusal.NO_SUCH_KEY);
+        }
         Outcome<ObjectHandle> found = wanted.selector() instanceof KeySelector.Named name && !name.isNameOf(key)
                 ? Outcome.refused(KeyRefusal.NO_SUCH_KEY)
                 : Outcome.enforce(wanted.preconditions().stream()
@@ -244,6 +252,14 @@ final class KeyTransaction {
                         added, command.options().map(VersionOptions::then).orElse(List.of())));
     }
 
+    /** The result lists the new certificates. The part that the target has selected may be among the old ones. */
+    private Outcome<Result> replaceCertificates(ObjectHandle key, KeyCommand.ReplaceCertificates command) {
+        ObjectHandle main = access().keys().mainOf(key);
+        return step(key, now -> new KeyDecisions(now, key, clock).replaceCertificates(command))
+                .flatMap(
+                        stored -> apply(main, new KeyChange.All(command.then())).map(_ -> stored));
+    }
+
     /** Applies changes to the version that the objects of a result belong to. */
     Outcome<Result> followedBy(Result created, List<KeyChange> changes) {
         if (changes.isEmpty()) {
@@ -275,6 +291,12 @@ final class KeyTransaction {
                         .promotion(key, it)
                         .flatMap(step -> applyOne(step.key(), step.change()));
             case KeyChange.SetAttributes it -> setAttributes(key, it);
+            case KeyChange.ByRule it ->
+                new KeyViews(access().keys(), by, clock)
+                        .key(key)
+                        .map(now -> it.rule().choose(now, clock.millis()))
+                        .orElseGet(() -> Outcome.refused(KeyRefusal.NO_SUCH_KEY))
+                        .flatMap(chosen -> apply(key, chosen));
             case KeyChange.Single it -> applyOne(key, it);
         };
     }

@@ -2,11 +2,17 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Issuers;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.VersionOptions;
+import io.craton.hsm.core.object.Attributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Decides a command whose objects are one version of a key, or several in a row. Its result lists the objects of the first
@@ -24,8 +30,41 @@ record VersionSequence(KeyTransaction transaction) {
                         command.by(), first, versions, command.creation().then()));
     }
 
+    /** The result lists the new objects, the issuers that come with the certificate of a single version last. */
     Outcome<Result> add(ObjectHandle key, KeyCommand.AddVersion command) {
-        List<List<NewObject>> versions = versions(command.objects());
+        List<NewObject> issuers = issuersAmong(command.objects());
+        if (issuers.isEmpty()) {
+            return add(key, command, command.objects());
+        }
+        List<NewObject> own =
+                command.objects().stream().filter(it -> !issuers.contains(it)).toList();
+        return add(key, command, own)
+                .flatMap(version -> transaction
+                        .create(issuers, KeyCreation.DEFAULT)
+                        .map(stored -> new Result.Objects(Stream.of(version, stored)
+                                .flatMap(it -> KeyTransaction.objectsOf(it).stream())
+                                .toList())));
+    }
+
+    /** Certificates are public objects. */
+    private List<NewObject> issuersAmong(List<NewObject> objects) {
+        if (objects.stream().filter(it -> it.material().isPresent()).count() != 1) {
+            return List.of();
+        }
+        TokenKeys keys = transaction.access().keys();
+        List<NewObject> readable =
+                objects.stream().filter(it -> !it.isPrivate()).toList();
+        List<Attributes> all = keys.read(keys.numbered(readable)).stream()
+                .map(Key.Part::attributes)
+                .toList();
+        return IntStream.range(0, all.size())
+                .filter(i -> Issuers.isIssuer(all.get(i), all))
+                .mapToObj(readable::get)
+                .toList();
+    }
+
+    private Outcome<Result> add(ObjectHandle key, KeyCommand.AddVersion command, List<NewObject> objects) {
+        List<List<NewObject>> versions = versions(objects);
         KeyCommand.AddVersion next = new KeyCommand.AddVersion(
                 command.by(),
                 command.target(),

@@ -1,24 +1,33 @@
 package io.craton.hsm.kms.azure;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.PercentEncoding;
+import io.craton.hsm.core.azure.ItemCondition;
+import io.craton.hsm.core.azure.ItemRefusal;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.Precondition;
+import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
-import io.craton.hsm.keys.exchange.PendingCertificate;
 import io.craton.hsm.keys.secret.SecretVersion;
-import io.craton.hsm.keys.use.VersionDetails;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +40,10 @@ import org.jspecify.annotations.Nullable;
 record AzureCall(
         KmsRequest request, VaultAddress address, KeyService keys, ItemKind kind, String name, String versionId) {
     private static final int NUMBER_DIGITS = 8;
+
+    /** Each failed attempt means that another request has changed the certificate. */
+    private static final int MAX_ATTEMPTS = 32;
+
     private static final Pattern VERSION_ID = Pattern.compile("[0-9a-f]{32}");
 
     /** Azure ignores the fields that it does not know. */
@@ -65,15 +78,72 @@ record AzureCall(
     }
 
     Key live() {
-        return lookUp().filter(it -> !it.isSoftDeleted()).orElseThrow(kind::notFound);
+        return live(lookUp());
     }
 
     Key deleted() {
-        return lookUp().filter(Key::isSoftDeleted)
-                .orElseThrow(() -> new Refusal(
-                        ProblemKind.NOT_FOUND,
-                        "The deleted " + kind.collection()
-                                + " that the application can see do not include this name."));
+        return lookUp().filter(Key::isSoftDeleted).orElseThrow(kind::notDeleted);
+    }
+
+    /** The item that the path names, for the token's leader to find and check. */
+    KeyTarget target(Precondition... conditions) {
+        return KeyTarget.of(selector(), kind.condition()).provided(conditions);
+    }
+
+    /** The version that the path names, of an item that is not deleted. */
+    KeyTarget versionTarget() {
+        KeyTarget item = target(ItemCondition.Is.LIVE);
+        if (versionId.isEmpty()) {
+            return item;
+        }
+        KeyTarget version = item.inVersion(versionNumber().orElseThrow(kind::notFound))
+                .provided(new ItemCondition.Fingerprint(Octets.ofHex(versionId.substring(NUMBER_DIGITS))));
+        return kind.isOfCertificate() ? version.provided(ItemCondition.Is.VERSION_OF_CERTIFICATE) : version;
+    }
+
+    /** Changes a live item, and returns it as this change has left it. */
+    Key change(KeyTarget target, KeyChange change) {
+        return orIfMissing(() -> keys.changed(target, change), kind::notFound);
+    }
+
+    /**
+     * Reads the key with this name, which may be deleted, and makes a change that depends on it. Starts again if another
+     * request has come in between.
+     */
+    <T> T withLatest(Function<Optional<Key>, T> change) {
+        AzureCall ofKey = as(ItemKind.KEY);
+        Optional<Key> present = ofKey.lookUp();
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            try {
+                return change.apply(present);
+            } catch (Refusal refusal) {
+                boolean isTaken = refusal.kind() == ProblemKind.NAME_TAKEN && present.isEmpty();
+                if (!isTaken
+                        && !refusal.is(ItemRefusal.Plain.CERTIFICATE_CHANGED)
+                        && !refusal.is(Fault.OBJECT_HANDLE_INVALID)) {
+                    throw refusal;
+                }
+                present = ofKey.lookUp();
+                if (isTaken && present.isEmpty()) {
+                    throw refusal;
+                }
+            }
+        }
+        throw ItemErrors.of(ItemRefusal.Plain.CERTIFICATE_CHANGED);
+    }
+
+    /** The item, if that is what {@link #withLatest} has found. */
+    Key live(Optional<Key> found) {
+        return found.filter(it -> kind.includes(it) && !it.isSoftDeleted()).orElseThrow(kind::notFound);
+    }
+
+    /** Makes a change, with another refusal if the token does not find its target. */
+    static <T> T orIfMissing(Supplier<T> change, Supplier<Refusal> missing) {
+        try {
+            return change.get();
+        } catch (Refusal refusal) {
+            throw refusal.is(KeyRefusal.NO_SUCH_KEY) ? missing.get() : refusal;
+        }
     }
 
     /** As {@link #live}, usually without a message to another node. */
@@ -95,12 +165,14 @@ record AzureCall(
         return named.filter(this::hasValue).orElseThrow(kind::notFound);
     }
 
-    private Optional<VersionDetails> identified(Key key) {
+    private Optional<Integer> versionNumber() {
         return Optional.of(versionId)
                 .filter(id -> VERSION_ID.matcher(id).matches())
-                .flatMap(id -> key.version(HexFormat.fromHexDigits(id, 0, NUMBER_DIGITS)))
-                .map(this::details)
-                .filter(it -> idOf(it).equals(versionId));
+                .map(id -> HexFormat.fromHexDigits(id, 0, NUMBER_DIGITS));
+    }
+
+    private Optional<VersionDetails> identified(Key key) {
+        return versionNumber().flatMap(key::version).map(this::details).filter(it -> idOf(it).equals(versionId));
     }
 
     /** False for a version that neither has nor awaits a certificate, or of a secret that is deleted or has only settings. */
@@ -110,7 +182,7 @@ record AzureCall(
             case SECRET ->
                 SecretVersion.of(details.version()).existsAt(keys.time().instant());
             case CERTIFICATE ->
-                PendingCertificate.isRequested(details.attributes())
+                ItemCondition.awaitsCertificate(details.version())
                         || certificate(details.version()).isPresent();
             case CERTIFICATE_FILE -> certificate(details.version()).isPresent();
         };

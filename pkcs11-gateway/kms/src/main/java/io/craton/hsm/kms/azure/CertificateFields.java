@@ -1,8 +1,8 @@
 package io.craton.hsm.kms.azure;
 
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
-import io.craton.hsm.keys.use.VersionDetails;
 import java.util.Base64;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,17 @@
 package io.craton.hsm.kms.azure;
 
-import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.access.MissingApproval;
+import io.craton.hsm.core.azure.ItemRefusal;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.CertificateText;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.exchange.PendingCertificate;
-import io.craton.hsm.keys.use.VersionDetails;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsResponse;
 import io.craton.hsm.kms.azure.CertificatePolicy.Issuer;
@@ -18,9 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Creates certificates, and merges those that a CA has issued. Repeating a request that has failed completes it. */
+/**
+ * Creates certificates, and merges those that a CA has issued. Only a stored key can sign, so a new key or version is a
+ * change of its own. It waits as for a CA until a second change gives it the certificate and the rest of the request.
+ */
 final class CertificateIssuance {
     /** A creation has the policy, and a merge the certificates. */
     record Request(
@@ -35,56 +42,97 @@ final class CertificateIssuance {
     private CertificateIssuance() {}
 
     static KmsResponse create(AzureCall call) {
-        KeyService keys = call.keys();
         Request request = call.body(Request.class);
-        Optional<Key> present = call.as(ItemKind.KEY).lookUp();
+        Pending pending = call.withLatest(present -> create(call, request, present));
+        Map<String, String> headers = Map.of("content-type", "application/json", "location", call.link(pending.id()));
+        return new KmsResponse(202, headers, Json.write(pending), Map.of());
+    }
+
+    private static Pending create(AzureCall call, Request request, Optional<Key> present) {
         if (present.filter(key -> !call.kind().includes(key)).isPresent()) {
             throw Refusal.conflict("A key without a certificate has this name. Choose another name.");
         }
         CertificatePolicy policy = Objects.requireNonNullElse(request.policy(), CertificatePolicy.NONE)
                 .completed(call, present);
         KeySpec spec = policy.spec();
-        PendingCertificate.requirePossible(keys, call.name(), spec);
+        PendingCertificate.requirePossible(call.keys(), call.name(), spec);
         ItemChange change = CertificateRoutes.change(request.attributes(), request.tags(), policy.contentType())
                 .with(policy.stored(), WebKey.suffixOf(policy.key().kty()));
+        Optional<PendingCertificate> latest = present.map(it -> PendingCertificate.of(call.keys(), it));
         boolean keepsKey = Boolean.TRUE.equals(policy.key().reuseKey());
-        Key key = KeyRoutes.store(
-                call,
-                spec,
-                change,
-                it -> keys.generate(call.name(), spec, policy.exposing(it)),
-                (old, edits) -> new PendingCertificate(keys, old).open(spec, keepsKey, edits));
-        PendingCertificate opened = new PendingCertificate(keys, key);
-        PendingCertificate after = policy.issuedBy().is(Issuer.SELF) ? opened.selfSign(policy.profile()) : opened;
+        if (latest.isPresent() && latest.get().takesLatest(spec, keepsKey)) {
+            Stream<KeyChange> opening = Stream.of(latest.get().opening(change.editsOfNextVersion()));
+            return issue(
+                    call,
+                    policy,
+                    latest.get(),
+                    Stream.concat(opening, change.enabling().stream()).toList());
+        }
+        PendingCertificate generated = generate(new NewVersion(call, spec, change.withoutAttributes()), policy, latest);
+        try {
+            return issue(call, policy, generated, change.disables() ? change.enabling() : List.of());
+        } catch (Refusal refusal) {
+            // An approval is for this version, so the repeated request must find it.
+            if (!(refusal.reason().orElse(null) instanceof MissingApproval)
+                    && !refusal.is(ItemRefusal.Plain.CERTIFICATE_CHANGED)) {
+                generated.discard();
+            }
+            throw refusal;
+        }
+    }
+
+    private static PendingCertificate generate(
+            NewVersion version, CertificatePolicy policy, Optional<PendingCertificate> latest) {
+        KeyService keys = version.call().keys();
+        KeySpec spec = version.spec();
+        VersionOptions next = version.options().staging(Staging.PENDING);
+        Key key = latest.map(it -> keys.rotation()
+                        .rotate(it.target().provided(version.fits()), next.with(next.edits(), spec.parameters())))
+                .orElseGet(() -> keys.generate(version.call().name(), spec, policy.exposing(version.properties())));
+        return PendingCertificate.changed(keys, key);
+    }
+
+    /** Signs the certificate or its request, and then makes the changes. */
+    private static Pending issue(
+            AzureCall call, CertificatePolicy policy, PendingCertificate version, List<KeyChange> changes) {
+        Optional<byte[]> request = Optional.empty();
+        if (policy.issuedBy().is(Issuer.SELF)) {
+            version.selfSign(policy.profile(), changes);
+        } else {
+            request = version.request(policy.profile());
+            version.change(changes);
+        }
         // Azure always answers so, and the SDK for Python fetches the certificate only after it has polled.
-        Pending pending = describe(call, after, true, true);
-        change.enabledAsChosen(call, after.key());
-        Map<String, String> headers = Map.of("content-type", "application/json", "location", call.link(pending.id()));
-        return new KmsResponse(202, headers, Json.write(pending), Map.of());
+        return describe(call, version.key(), policy, request, true);
     }
 
     static Pending get(AzureCall call) {
-        return describe(call, new PendingCertificate(call.keys(), call.live()), false, true);
+        PendingCertificate pending = PendingCertificate.of(call.keys(), call.live());
+        CertificatePolicy policy = CertificatePolicy.of(call, pending.key(), pending.latest());
+        boolean isOpen = pending.isOpen();
+        return describe(
+                call, pending.key(), policy, isOpen ? pending.request(policy.profile()) : Optional.empty(), isOpen);
     }
 
-    private static Pending describe(AzureCall call, PendingCertificate pending, boolean isNew, boolean signs) {
-        Key key = pending.key();
-        CertificatePolicy policy = CertificatePolicy.of(call, key, call.details(key.selectedVersion()));
-        String request = Optional.of(pending)
-                .filter(_ -> signs)
-                .flatMap(it -> it.request(policy.profile()))
-                .map(Base64.getEncoder()::encodeToString)
-                .orElse(null);
-        String status = isNew || pending.isOpen() ? "inProgress" : "completed";
-        return new Pending(call.url(key) + "/pending", policy.issuedBy(), request, status, call.url(key));
+    private static Pending describe(
+            AzureCall call, Key key, CertificatePolicy policy, Optional<byte[]> request, boolean isOpen) {
+        return new Pending(
+                call.url(key) + "/pending",
+                policy.issuedBy(),
+                request.map(Base64.getEncoder()::encodeToString).orElse(null),
+                isOpen ? "inProgress" : "completed",
+                call.url(key));
     }
 
     static Pending delete(AzureCall call) {
-        PendingCertificate pending = new PendingCertificate(call.keys(), call.live());
-        // A request that can no longer be signed must still be withdrawn.
-        Pending before = describe(call, pending, false, false);
-        pending.withdraw();
-        return before;
+        return call.withLatest(present -> {
+            PendingCertificate pending = PendingCertificate.of(call.keys(), call.live(present));
+            CertificatePolicy policy = CertificatePolicy.of(call, pending.key(), pending.latest());
+            // A request that can no longer be signed must still be withdrawn.
+            Pending before = describe(call, pending.key(), policy, Optional.empty(), pending.isOpen());
+            pending.withdraw();
+            return before;
+        });
     }
 
     static KmsResponse merge(AzureCall call) {
@@ -93,12 +141,8 @@ final class CertificateIssuance {
                 .flatMap(it -> CertificateText.chain(CertificateRoutes.decoded(it)).stream())
                 .toList();
         ItemChange change = CertificateRoutes.change(request.attributes(), request.tags(), null);
-        Key present = call.live();
-        if (change.disables()) {
-            call.keys().require(Right.LIFECYCLE, present, "disable a certificate");
-        }
-        Key key = new PendingCertificate(call.keys(), present).merge(given).key();
-        VersionDetails merged = call.details(key.selectedVersion());
-        return KmsResponse.json(201, Json.write(change.apply(call, key, merged)));
+        Key key = call.withLatest(present ->
+                PendingCertificate.of(call.keys(), call.live(present)).merge(given, change.update()));
+        return KmsResponse.json(201, Json.write(Item.changed(call, key)));
     }
 }

@@ -5,16 +5,17 @@ import static io.craton.hsm.kms.azure.CertificateRoutes.PEM;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.craton.hsm.core.azure.WebKeyTypes;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyProperties.Exposure;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.x509.Extensions;
 import io.craton.hsm.keys.certificate.CertificateProfile;
-import io.craton.hsm.keys.use.VersionDetails;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -73,7 +74,7 @@ record CertificatePolicy(
                 details.version().main().isReadable(),
                 WebKey.shownType(details),
                 rsaBits,
-                WebKey.curveOf(details.attributes()).orElse(null),
+                WebKeyTypes.curveOf(details.attributes()).orElse(null),
                 false);
         SecretPolicy file = new SecretPolicy(CertificateRoutes.contentType(call, details));
         X509Policy x509 = call.certificate(details.version())

@@ -1,16 +1,17 @@
 package io.craton.hsm.kms.azure;
 
+import io.craton.hsm.core.azure.ItemCondition;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
-import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.x509.Der;
 import io.craton.hsm.keys.exchange.CertifiedKey;
 import io.craton.hsm.keys.exchange.PendingCertificate;
-import io.craton.hsm.keys.use.VersionDetails;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -18,9 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Imports, reads and updates certificates. A certificate is a key that has one, with the same name and versions. */
@@ -58,12 +57,16 @@ final class CertificateRoutes {
             KeyEdit derivesPolicy = new KeyEdit.SetAzureNote(AzureNote.CERTIFICATE_POLICY, "");
             ItemChange change = change(request.attributes(), request.tags(), file[0] == Der.SEQUENCE ? PKCS12 : PEM)
                     .with(derivesPolicy, WebKey.suffixOf(policy.key().kty()));
-            Function<KeyProperties, Key> creation = it -> given.create(call.name(), policy.exposing(it));
-            Key key = KeyRoutes.store(call, spec, change, creation, (old, edits) -> {
-                policy.requireSameExposure(old);
-                return given.addTo(old, edits);
+            NewVersion version = new NewVersion(call, spec, change);
+            Key key = call.withLatest(present -> {
+                if (present.isEmpty()) {
+                    return given.create(call.name(), policy.exposing(version.properties()), change.enabling());
+                }
+                policy.requireSameExposure(present.get());
+                return given.addTo(
+                        PendingCertificate.of(call.keys(), present.get()), version.fits(), version.options());
             });
-            return change.enabledAsChosen(call, key);
+            return Item.changed(call, key);
         } finally {
             Arrays.fill(file, (byte) 0);
             Arrays.fill(password, '\0');
@@ -98,18 +101,23 @@ final class CertificateRoutes {
     }
 
     static CertificatePolicy setPolicy(AzureCall call) {
-        Key key = call.live();
-        CertificatePolicy policy = call.body(CertificatePolicy.class).completed(call, Optional.of(key));
-        // The next request says what the policy says, also if another application signs it.
-        PendingCertificate.requirePossible(call.keys(), call.name(), policy.spec());
-        call.keys().edit(key, List.of(policy.stored()));
-        return policy(call);
+        CertificatePolicy given = call.body(CertificatePolicy.class);
+        Key key = call.withLatest(present -> {
+            PendingCertificate latest = PendingCertificate.of(call.keys(), call.live(present));
+            CertificatePolicy policy = given.completed(call, present);
+            // The next request says what the policy says, also if another application signs it.
+            PendingCertificate.requirePossible(call.keys(), call.name(), policy.spec());
+            return call.keys()
+                    .changed(
+                            latest.target().provided(ItemCondition.Is.LIVE),
+                            new KeyChange.Edit(List.of(policy.stored()), false));
+        });
+        return CertificatePolicy.of(call, key, call.details(key.current()));
     }
 
     static Item update(AzureCall call) {
         Update request = call.body(Update.class);
-        Key key = call.live();
-        return change(request.attributes(), request.tags(), null).apply(call, key, call.version(key));
+        return change(request.attributes(), request.tags(), null).apply(call);
     }
 
     /** The secret that has the name of a certificate. */

@@ -3,13 +3,10 @@ package io.craton.hsm.kms.azure;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.key.ScheduledDeletion;
-import io.craton.hsm.core.lifecycle.KeyValidity;
-import io.craton.hsm.core.lifecycle.VersionConstraints;
+import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
-import io.craton.hsm.keys.use.VersionDetails;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Map;
@@ -49,21 +46,18 @@ record Item(
             long updated,
             long recoverableDays,
             String recoveryLevel) {
-        /** The period is what both the constraints and the dates of the state allow. */
-        static Shown of(VersionDetails details, Availability now) {
-            VersionConstraints constraints = details.version().constraints();
-            KeyValidity validity = details.version().status().validity();
+        static Shown of(VersionDetails details) {
             return of(
                     details,
-                    isEnabled(now),
-                    seconds(Math.max(constraints.notBeforeMillis(), validity.startMillis())),
-                    seconds(Math.min(constraints.expiresMillis(), validity.endMillis())));
+                    details.isEnabled(),
+                    details.notBeforeSeconds().orElse(null),
+                    details.expiresSeconds().orElse(null));
         }
 
-        static Shown of(VersionDetails details, Availability now, X509Certificate certificate) {
+        static Shown of(VersionDetails details, X509Certificate certificate) {
             return of(
                     details,
-                    isEnabled(now),
+                    details.isEnabled(),
                     certificate.getNotBefore().toInstant().getEpochSecond(),
                     certificate.getNotAfter().toInstant().getEpochSecond());
         }
@@ -80,12 +74,9 @@ record Item(
         }
     }
 
-    /**
-     * Tools write this setting back, so it shows only holds: a passing reason would stay as one. A deleted item shows what
-     * it will be after its recovery.
-     */
-    static boolean isEnabled(Availability now) {
-        return now.obstacles().stream().noneMatch(it -> it.isHold() && it != Obstacle.PENDING_DELETION);
+    /** Describes the selected version of a key that a change has returned. That needs nothing else from the token. */
+    static Item changed(AzureCall call, Key key) {
+        return of(call, key, new VersionDetails(key.selectedVersion()));
     }
 
     /** With the public key or the certificate, and without the value of a secret. */
@@ -118,11 +109,13 @@ record Item(
                 },
                 fields == null && !details.version().certificates().isEmpty() ? true : null,
                 fields,
-                certificate.map(it -> Shown.of(details, now, it.x509())).orElseGet(() -> Shown.of(details, now)),
+                certificate.map(it -> Shown.of(details, it.x509())).orElseGet(() -> Shown.of(details)),
                 KeyTags.of(details.attributes()),
                 deletion.map(_ -> call.recoveryUrl(key)).orElse(null),
-                deletion.map(it -> seconds(it.by().atMillis())).orElse(null),
-                deletion.map(it -> seconds(it.dueMillis())).orElse(null),
+                deletion.map(it -> TimeUnit.MILLISECONDS.toSeconds(it.by().atMillis()))
+                        .orElse(null),
+                deletion.map(it -> TimeUnit.MILLISECONDS.toSeconds(it.dueMillis()))
+                        .orElse(null),
                 now.obstacles().isEmpty() ? null : now.inWords());
     }
 
@@ -135,10 +128,6 @@ record Item(
             case CERTIFICATE, CERTIFICATE_FILE ->
                 isWhole ? call.as(ItemKind.KEY).url(key, details) : null;
         };
-    }
-
-    private static @Nullable Long seconds(long millis) {
-        return millis == Long.MIN_VALUE || millis == Long.MAX_VALUE ? null : TimeUnit.MILLISECONDS.toSeconds(millis);
     }
 
     Item withValue(String secret) {

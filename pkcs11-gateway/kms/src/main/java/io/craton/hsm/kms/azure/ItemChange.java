@@ -1,18 +1,15 @@
 package io.craton.hsm.kms.azure;
 
-import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.azure.VersionUpdate;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
-import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.key.Precondition;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.KeyTags;
-import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.use.VersionDetails;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -62,23 +59,37 @@ record ItemChange(
         return new ItemChange(attributes, tags, operations, contentType, all);
     }
 
-    boolean disables() {
-        return attributes != null && Boolean.FALSE.equals(attributes.enabled());
+    /** For a version that has to sign before it is disabled. */
+    ItemChange withoutAttributes() {
+        return new ItemChange(null, tags, operations, contentType, notes);
     }
 
-    /**
-     * The edits that set all this.
-     *
-     * @param usages what the attributes of the key permit
-     */
-    List<KeyEdit> edits(Set<Operation> usages) {
-        if (!usages.containsAll(operations)) {
-            throw Refusal.malformed("The field key_ops of this key can have only "
-                    + usages.stream().sorted().map(WebKey::word).toList() + ".");
-        }
+    boolean disables() {
+        return enabled().equals(Optional.of(false));
+    }
+
+    private Optional<Boolean> enabled() {
+        return Optional.ofNullable(attributes).map(Chosen::enabled);
+    }
+
+    private Optional<Long> notBefore() {
+        return Optional.ofNullable(attributes).map(Chosen::nbf);
+    }
+
+    private Optional<Long> expires() {
+        return Optional.ofNullable(attributes).map(Chosen::exp);
+    }
+
+    /** The edits that set all this for a new version, apart from {@link #enabling}. */
+    List<KeyEdit> edits() {
+        Stream<KeyEdit> dates = Stream.concat(
+                notBefore().stream().map(it -> new KeyEdit.NotBefore(millis(it))),
+                expires().stream().map(it -> new KeyEdit.Expires(millis(it))));
+        return Stream.concat(dates, editsBesidesDates().stream()).toList();
+    }
+
+    private List<KeyEdit> editsBesidesDates() {
         Stream<KeyEdit> edits = Stream.<Optional<KeyEdit>>of(
-                        Optional.ofNullable(attributes).map(Chosen::nbf).map(it -> new KeyEdit.NotBefore(millis(it))),
-                        Optional.ofNullable(attributes).map(Chosen::exp).map(it -> new KeyEdit.Expires(millis(it))),
                         Optional.of(operations)
                                 .filter(it -> !it.isEmpty())
                                 .map(it -> new KeyEdit.PermittedOperations(List.copyOf(it))),
@@ -89,12 +100,12 @@ record ItemChange(
     }
 
     /** The edits of a further version, which in Azure inherits neither tags nor operations. */
-    List<KeyEdit> editsOfNextVersion(Set<Operation> usages) {
+    List<KeyEdit> editsOfNextVersion() {
         return Stream.concat(
                         Stream.of(
                                 new KeyEdit.SetTags(Map.of(), true),
                                 new KeyEdit.PermittedOperations(VersionConstraints.OPERATIONS)),
-                        edits(usages).stream())
+                        edits().stream())
                 .toList();
     }
 
@@ -103,43 +114,19 @@ record ItemChange(
         return TimeUnit.SECONDS.toMillis(Math.clamp(seconds, -1, KeyEdit.MAX_MILLIS));
     }
 
-    /** Clients send back what they have read. That needs no right, and must not turn other restrictions into constraints. */
-    private ItemChange withoutRepetitions(KeyService keys, VersionDetails present) {
-        Item.Shown shown = Item.Shown.of(present, keys.availability(present.version()));
-        Chosen given = Objects.requireNonNullElse(attributes, new Chosen(null, null, null, false));
-        return new ItemChange(
-                new Chosen(given.enabled(), unless(shown.nbf(), given.nbf()), unless(shown.exp(), given.exp()), false),
-                unless(KeyTags.of(present.attributes()), tags),
-                operations.equals(WebKey.operationsOf(present)) ? Set.of() : operations,
-                unless(present.contentType(), contentType));
+    /** The steps that place or lift Key Vault's own hold on a version, in the change that stores it. */
+    List<KeyChange> enabling() {
+        VersionUpdate hold = new VersionUpdate(Optional.empty(), Optional.empty(), List.of(), enabled());
+        return enabled().isEmpty() ? List.of() : List.of(new KeyChange.ByRule(hold));
     }
 
-    private static <T> @Nullable T unless(@Nullable T present, @Nullable T given) {
-        return Objects.equals(present, given) ? null : given;
+    /** Sets all this for an existing version. */
+    KeyChange update() {
+        return new KeyChange.ByRule(new VersionUpdate(notBefore(), expires(), editsBesidesDates(), enabled()));
     }
 
-    /** Makes up to two changes, and is safe to repeat. */
-    Item apply(AzureCall call, Key key, VersionDetails details) {
-        Key edited = call.keys()
-                .editVersion(
-                        key.selecting(details.version()),
-                        withoutRepetitions(call.keys(), details).edits(details.usages()));
-        return enabledAsChosen(call, edited);
-    }
-
-    /** Places or lifts Key Vault's own hold on the selected version, and describes that. */
-    Item enabledAsChosen(AzureCall call, Key key) {
-        Boolean enables = attributes == null ? null : attributes.enabled();
-        boolean hasOwnHold = key.selectedVersion().holds().contains(KeyHold.VERSION);
-        Key after = enables != null && enables == hasOwnHold ? call.keys().setVersionEnabled(key, enables) : key;
-        VersionDetails details = call.details(after.selectedVersion());
-        if (Boolean.TRUE.equals(enables)
-                && !hasOwnHold
-                && !Item.isEnabled(call.keys().availability(details.version()))) {
-            throw new Refusal(
-                    ProblemKind.KEY_DISABLED,
-                    "An operator or another interface has disabled this version. Enable it there.");
-        }
-        return Item.of(call, after, details);
+    /** Updates the version that the path names, and describes it. */
+    Item apply(AzureCall call, Precondition... conditions) {
+        return Item.changed(call, call.change(call.versionTarget().provided(conditions), update()));
     }
 }

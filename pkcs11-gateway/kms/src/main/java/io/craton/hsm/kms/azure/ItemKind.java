@@ -1,10 +1,11 @@
 package io.craton.hsm.kms.azure;
 
+import io.craton.hsm.core.azure.ItemCondition;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KindOfKey;
-import io.craton.hsm.keys.exchange.PendingCertificate;
+import io.craton.hsm.core.key.Precondition;
 
 /** The collections of a vault. A key with a certificate appears in all three. */
 enum ItemKind {
@@ -45,16 +46,23 @@ enum ItemKind {
         return this == CERTIFICATE || this == CERTIFICATE_FILE;
     }
 
-    boolean includes(Key key) {
+    /** What a name means in this collection. */
+    Precondition condition() {
         return switch (this) {
-            case KEY -> key.main().isKey();
-            case SECRET -> KindOfKey.SECRET.includes(key);
-            case CERTIFICATE, CERTIFICATE_FILE ->
-                key.main().isKey()
-                        && (!key.current().certificates().isEmpty()
-                                || PendingCertificate.isRequested(key.main().attributes()))
-                        && WebKey.knownType(key.main().attributes()).isPresent();
+            case KEY -> KindOfKey.KEY;
+            case SECRET -> KindOfKey.SECRET;
+            case CERTIFICATE, CERTIFICATE_FILE -> ItemCondition.Is.CERTIFICATE;
         };
+    }
+
+    boolean includes(Key key) {
+        return condition().refusal(key).isEmpty();
+    }
+
+    Refusal notDeleted() {
+        return new Refusal(
+                ProblemKind.NOT_FOUND,
+                "The deleted " + collection + " that the application can see do not include this name.");
     }
 
     /** The same for everything that the application cannot see. Jsign searches for Azure's words. */

@@ -1,10 +1,14 @@
 package io.craton.hsm.kms.azure;
 
+import io.craton.hsm.core.azure.ItemCondition;
+import io.craton.hsm.core.azure.WebKeyTypes;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.KmsResponse;
 import java.util.List;
@@ -47,7 +51,7 @@ final class ItemRoutes {
                 .filter(call.kind()::includes)
                 .map(it -> call.details(it.current()))
                 .filter(it -> switch (call.kind()) {
-                    case KEY -> WebKey.knownType(it.attributes()).isPresent();
+                    case KEY -> WebKeyTypes.typeOf(it.attributes()).isPresent();
                     case SECRET -> key.isSoftDeleted() || call.hasValue(it);
                     case CERTIFICATE, CERTIFICATE_FILE -> call.hasValue(it);
                 })
@@ -100,31 +104,29 @@ final class ItemRoutes {
     }
 
     static Item delete(AzureCall call) {
-        return current(call, call.keys().softDeleteUntilPurged(known(call, call.live()), Item.RETENTION));
+        KeyTarget live = call.target(ItemCondition.Is.LIVE, new ItemCondition.KnownType());
+        KeyChange untilPurged = new KeyChange.ScheduleDeletion(Item.RETENTION.toMillis(), true, true);
+        return Item.changed(call, call.change(live, untilPurged));
     }
 
     static Item getDeleted(AzureCall call) {
-        return current(call, call.deleted());
+        Key key = call.deleted();
+        return Item.of(call, key, call.details(key.current()));
     }
 
     static Item recover(AzureCall call) {
-        return current(call, call.keys().recover(known(call, call.deleted())));
+        KeyTarget deleted = call.target(ItemCondition.Is.DELETED, new ItemCondition.KnownType());
+        Key key = AzureCall.orIfMissing(
+                () -> call.keys().changed(deleted, new KeyChange.CancelDeletion(true)), call.kind()::notDeleted);
+        return Item.changed(call, key);
     }
 
     static KmsResponse purge(AzureCall call) {
-        call.keys().purge(call.deleted());
-        return KmsResponse.empty(204);
-    }
-
-    /** Refuses a key that the response could not describe, before it is changed. */
-    static Key known(AzureCall call, Key key) {
-        if (key.main().isKey()) {
-            WebKey.requireKnownType(call.version(key).attributes());
+        if (call.keys()
+                .changeIfPresent(call.target(ItemCondition.Is.DELETED), new KeyChange.Purge())
+                .isEmpty()) {
+            throw call.kind().notDeleted();
         }
-        return key;
-    }
-
-    static Item current(AzureCall call, Key key) {
-        return Item.of(call, key, call.details(key.current()));
+        return KmsResponse.empty(204);
     }
 }

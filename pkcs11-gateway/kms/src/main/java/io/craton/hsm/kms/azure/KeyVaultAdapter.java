@@ -190,8 +190,9 @@ public final class KeyVaultAdapter implements KmsAdapter {
 
     @Override
     public KmsResponse refused(KmsRequest request, Refusal refusal) {
-        AzureError error = AzureError.of(refusal);
-        String message = FaultText.of(refusal);
+        Refusal explained = ItemErrors.explained(refusal);
+        AzureError error = AzureError.of(explained);
+        String message = FaultText.of(explained);
         if (IdentityRoutes.serves(request)) {
             return KmsResponse.json(error.status(), Json.write(IdentityRoutes.failure(error.status(), message)));
         }

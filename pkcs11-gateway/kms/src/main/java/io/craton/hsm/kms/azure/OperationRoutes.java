@@ -2,12 +2,12 @@ package io.craton.hsm.kms.azure;
 
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.keys.explicit.ExplicitOperations;
 import io.craton.hsm.keys.use.KeyOperations;
-import io.craton.hsm.keys.use.VersionDetails;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsResponse;
 import java.nio.ByteBuffer;

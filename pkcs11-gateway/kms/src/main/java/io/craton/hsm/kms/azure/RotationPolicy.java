@@ -1,7 +1,9 @@
 package io.craton.hsm.kms.azure;
 
+import io.craton.hsm.core.azure.ItemCondition;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.object.AzureNote;
@@ -39,7 +41,10 @@ record RotationPolicy(
     record Lifetime(@Nullable String expiryTime) {}
 
     static RotationPolicy get(AzureCall call) {
-        Key key = call.live();
+        return of(call, call.live());
+    }
+
+    private static RotationPolicy of(AzureCall call, Key key) {
         Duration every = NamedKeys.periodOf(key);
         Duration lifetime = Duration.ofMillis(key.constraints().versionLifetimeMillis());
         String id = call.url(key) + "/rotationpolicy";
@@ -58,16 +63,15 @@ record RotationPolicy(
                 new Lifetime(lifetime.isZero() ? null : text(lifetime)));
     }
 
-    /** Makes up to two changes, and is safe to repeat. */
     static RotationPolicy set(AzureCall call) {
         RotationPolicy policy = call.body(RotationPolicy.class);
         int lifetime = policy.lifetimeDays();
         Duration every = Duration.ofDays(policy.intervalDays(lifetime));
         KeyEdit expiry = new KeyEdit.VersionLifetime(Duration.ofDays(lifetime).toMillis());
         RotationPolicy given = new RotationPolicy(null, policy.actions(), policy.attributes);
-        List<KeyEdit> edits = List.of(expiry, AzureCall.noting(AzureNote.ROTATION_POLICY, given));
-        call.keys().namedKeys().change(call.live(), edits, every);
-        return get(call);
+        List<KeyEdit> edits =
+                List.of(expiry, AzureCall.noting(AzureNote.ROTATION_POLICY, given), new KeyEdit.RotationPeriod(every));
+        return of(call, call.change(call.target(ItemCondition.Is.LIVE), new KeyChange.Edit(edits, false)));
     }
 
     /** False after another interface has changed the schedule or the lifetime. */

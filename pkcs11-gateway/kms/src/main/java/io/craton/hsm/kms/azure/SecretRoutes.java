@@ -1,18 +1,23 @@
 package io.craton.hsm.kms.azure;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.azure.ItemCondition;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.keys.use.VersionDetails;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.VersionDetails;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes, reads and updates secrets. A value is stored as its bytes in UTF-8. */
@@ -44,22 +49,24 @@ final class SecretRoutes {
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(value)) {
             throw Refusal.malformed("The field value must be valid Unicode.");
         }
-        if (isCertificate(call)) {
-            throw Refusal.conflict("The secret with this name belongs to a certificate. Choose another name.");
-        }
         ItemChange change = new ItemChange(
                 request.attributes(),
                 Objects.requireNonNullElse(request.tags(), Map.of()),
                 Set.of(),
                 request.contentType());
-        Key secret = call.keys()
-                .secrets()
-                .putDescribed(
-                        call.name(),
-                        Octets.wrap(value.getBytes(StandardCharsets.UTF_8)),
-                        change.edits(Set.of()),
-                        !change.disables());
-        return Item.of(call, secret, call.details(secret.selectedVersion())).withValue(value);
+        KeyChange besideNoCertificate =
+                new KeyChange.RequireAbsent(call.as(ItemKind.CERTIFICATE).target(ItemCondition.Is.LIVE));
+        List<KeyChange> then = Stream.concat(Stream.of(besideNoCertificate), change.enabling().stream())
+                .toList();
+        Octets bytes = Octets.wrap(value.getBytes(StandardCharsets.UTF_8));
+        try {
+            return Item.changed(call, call.keys().secrets().putDescribed(call.name(), bytes, change.edits(), then))
+                    .withValue(value);
+        } catch (Refusal refusal) {
+            throw refusal.is(KeyRefusal.OTHER_EXISTS)
+                    ? Refusal.conflict("The secret with this name belongs to a certificate. Choose another name.")
+                    : refusal;
+        }
     }
 
     /**
@@ -67,7 +74,7 @@ final class SecretRoutes {
      * would then replace the value of the other for its readers.
      */
     static Item get(AzureCall call) {
-        if (call.versionId().isEmpty() && isCertificate(call) && isLive(call)) {
+        if (call.versionId().isEmpty() && isLive(call.as(ItemKind.CERTIFICATE_FILE)) && isLive(call)) {
             throw Refusal.conflict(
                     "A secret and a certificate have this name. Add the version that you mean, or delete one.");
         }
@@ -79,10 +86,6 @@ final class SecretRoutes {
             }
             return CertificateRoutes.file(call.as(ItemKind.CERTIFICATE_FILE));
         }
-    }
-
-    private static boolean isCertificate(AzureCall call) {
-        return isLive(call.as(ItemKind.CERTIFICATE_FILE));
     }
 
     private static boolean isLive(AzureCall call) {
@@ -108,8 +111,6 @@ final class SecretRoutes {
 
     static Item update(AzureCall call) {
         Update request = call.body(Update.class);
-        ItemChange change = new ItemChange(request.attributes(), request.tags(), Set.of(), request.contentType());
-        Key secret = call.live();
-        return change.apply(call, secret, call.version(secret));
+        return new ItemChange(request.attributes(), request.tags(), Set.of(), request.contentType()).apply(call);
     }
 }

@@ -3,7 +3,10 @@ package io.craton.hsm.kms.azure;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.keys.lifecycle.WrappedImport;
@@ -12,7 +15,7 @@ import io.craton.hsm.keys.transfer.TransportKeys;
 import io.craton.hsm.keys.use.KeyEstablishment.NewKey;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsRequest;
-import java.time.Duration;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,16 +37,24 @@ record TransferBlob(@Nullable Header header, @Nullable Base64Url ciphertext) {
     }
 
     /** Stores it as a new key or version. A request gives the curve of a key, but not its size. */
-    Key store(AzureCall call, KeySpec spec, ItemChange change) {
+    Key store(NewVersion version) {
+        AzureCall call = version.call();
+        KeySpec spec = version.spec();
         WrappedImport imports = new TransportKeys(call.keys()).imports(wrappingKey(call));
         Wrapped wrapped = new Wrapped(Hash.SHA_1, Octets.wrap(Base64Url.orEmpty(ciphertext)));
         String kind = spec.type() == KeyType.EC ? spec.toString() : "";
-        return KeyRoutes.store(
-                call,
-                spec,
-                change,
-                it -> imports.importKey(new NewKey(call.name(), spec, it), kind, Duration.ZERO, wrapped),
-                (old, edits) -> imports.addVersion(old, kind, wrapped, edits));
+        BiFunction<KeyTarget, VersionOptions, Key> addition =
+                (old, next) -> imports.addVersion(old.provided(KeyOrigin.IMPORTED), next, kind, wrapped);
+        // A refused creation would have unwrapped the key, which counts as a use and can take an approval.
+        return call.lookUp().isPresent()
+                ? addition.apply(version.target(), version.options())
+                : version.store(
+                        it -> imports.importKey(
+                                new NewKey(call.name(), spec, it),
+                                kind,
+                                wrapped,
+                                it.creation().followedBy(version.change().enabling())),
+                        addition);
     }
 
     private Key.Version wrappingKey(AzureCall call) {

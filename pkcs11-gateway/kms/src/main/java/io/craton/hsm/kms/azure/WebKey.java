@@ -3,10 +3,13 @@ package io.craton.hsm.kms.azure;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.craton.hsm.core.Printable;
+import io.craton.hsm.core.azure.ItemRefusal;
+import io.craton.hsm.core.azure.WebKeyTypes;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.mechanism.Operation;
@@ -14,12 +17,10 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.transfer.TransportKeys;
-import io.craton.hsm.keys.use.VersionDetails;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -36,19 +37,6 @@ record WebKey(
         @Nullable String crv,
         @Nullable String x,
         @Nullable String y) {
-    private static final Map<KeyType, String> TYPES =
-            Map.of(KeyType.RSA, "RSA", KeyType.EC, "EC", KeyType.AES, "oct", KeyType.GENERIC_SECRET, "oct");
-
-    private static final Map<String, NamedCurve> CURVES = Map.of(
-            "P-256",
-            NamedCurve.P_256,
-            "P-384",
-            NamedCurve.P_384,
-            "P-521",
-            NamedCurve.P_521,
-            "P-256K",
-            NamedCurve.SECP256K1);
-
     /** It has no effect: the token decides where its keys are. */
     static final String HSM = "-HSM";
 
@@ -68,10 +56,10 @@ record WebKey(
                 type,
                 TransportKeys.isOwn(details.attributes())
                         ? List.of(IMPORT)
-                        : operationsOf(details).stream().map(WebKey::word).toList(),
+                        : details.operations().stream().map(WebKey::word).toList(),
                 members.get("n"),
                 members.get("e"),
-                curveOf(details.attributes()).orElse(null),
+                WebKeyTypes.curveOf(details.attributes()).orElse(null),
                 members.get("x"),
                 members.get("y"));
     }
@@ -86,26 +74,10 @@ record WebKey(
         return new KeyEdit.SetAzureNote(AzureNote.KEY_TYPE_SUFFIX, kty != null && kty.endsWith(HSM) ? HSM : "");
     }
 
-    /** Empty for the keys that Key Vault does not know. */
-    static Optional<String> knownType(Attributes key) {
-        return key.keyType()
-                .filter(type -> type != KeyType.EC || curveOf(key).isPresent())
-                .map(TYPES::get);
-    }
-
     /** @throws Refusal for the keys that Key Vault does not know */
     static String requireKnownType(Attributes key) {
-        return knownType(key)
-                .orElseThrow(() -> Refusal.malformed("Keys of the type " + KeySpec.describe(key)
-                        + " are not supported by the Key Vault API. Use the native API."));
-    }
-
-    static Optional<String> curveOf(Attributes key) {
-        String type = KeySpec.describe(key);
-        return CURVES.entrySet().stream()
-                .filter(it -> type.equals("EC " + it.getValue()))
-                .map(Map.Entry::getKey)
-                .findFirst();
+        return WebKeyTypes.typeOf(key)
+                .orElseThrow(() -> ItemErrors.of(new ItemRefusal.UnknownType(KeySpec.describe(key))));
     }
 
     /** As in Azure, a size for an EC key and a curve for another key have no effect. A secret key that only signs is for HMAC. */
@@ -113,9 +85,9 @@ record WebKey(
         String type = AzureCall.require("kty", kty);
         String name = crv == null || !type.startsWith("EC") ? "P-256" : crv;
         // Azure still takes the name that this curve had in the preview of EC keys.
-        NamedCurve curve = name.equals("SECP256K1") ? NamedCurve.SECP256K1 : CURVES.get(name);
+        NamedCurve curve = name.equals("SECP256K1") ? NamedCurve.SECP256K1 : WebKeyTypes.CURVES.get(name);
         if (curve == null) {
-            throw Refusal.malformed("The field crv must be one of " + new TreeSet<>(CURVES.keySet()) + ".");
+            throw Refusal.malformed("The field crv must be one of " + new TreeSet<>(WebKeyTypes.CURVES.keySet()) + ".");
         }
         boolean signs = operations.stream().anyMatch(SIGNING::contains);
         return KeySpec.named(
@@ -128,13 +100,6 @@ record WebKey(
                         throw Refusal.malformed(
                                 "The key type " + Printable.shortened(type) + " is not supported. Use RSA, EC or oct.");
                 });
-    }
-
-    /** What both the attributes and the constraints of a version permit. */
-    static Set<Operation> operationsOf(VersionDetails details) {
-        Set<Operation> operations = details.usages();
-        operations.retainAll(details.version().constraints().permitted());
-        return operations;
     }
 
     /** What a new key of this type can do. */

@@ -195,6 +195,41 @@ class AzureCertificatesTest {
     }
 
     @Test
+    void storesEachImportWithItsIssuersInOneCommit() throws Exception {
+        client.create("opens-the-session", "'kty':'oct'");
+        openssl("x509 -in ca.pem -key ca.key -set_serial 77 -out reissued.pem");
+        String disabled = ",'attributes':{'enabled':false}";
+
+        for (String file : List.of(
+                text("ca-www.key", "ca-www.pem", "ca.pem"),
+                text("ca-www.key", "again.pem", "ca.pem"),
+                text("next.key", "next.pem", "reissued.pem"))) {
+            assertThat(fixture.node()
+                            .costOf(() -> assertThat(send("www", file, disabled).text("/attributes/enabled"))
+                                    .isEqualTo("false"))
+                            .commits())
+                    .isOne();
+        }
+
+        assertThat(fixture.keys().list("").keys())
+                .map(Key::name)
+                .as("with two issuers")
+                .containsExactly("opens-the-session", "www", "", "");
+    }
+
+    @Test
+    void storesNoIssuerOfARefusedImport() throws Exception {
+        send("www", text("ca-www.key", "ca-www.pem"), "").id();
+        client = client.as("creator", "slot=0 keys=all allow=use,create");
+
+        send("www", text("next.key", "next.pem", "ca.pem"), "").isError(403, "lifecycle");
+        send("other", text("next.key", "next.pem", "ca.pem"), ",'attributes':{'enabled':false}")
+                .isError(403, "lifecycle");
+
+        assertThat(fixture.keys().list("").keys()).flatMap(Key::versions).hasSize(1);
+    }
+
+    @Test
     void letsNoSecretHideTheFileOfACertificate() throws Exception {
         Reply imported = www("www", "");
 

@@ -323,7 +323,8 @@ class AzureIssuanceTest {
         assertThat(fixture.requestsOf(
                         () -> assertThat(assertDoesNotThrow(() -> merge(next)).text("/attributes/enabled"))
                                 .isEqualTo("false")))
-                .containsOnlyOnce("Change");
+                .containsOnlyOnce("ReplaceCertificates")
+                .doesNotContain("Change");
         assertThat(current()).isEqualTo(next);
     }
 

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsFixture;
@@ -310,10 +314,11 @@ class AzureKeysTest {
                 .isEqualTo("P30D");
         assertThat(NamedKeys.periodOf(stored("a"))).hasDays(60);
         assertThat(client.send("GET /keys/a").text("/attributes/exp")).isEmpty();
-        fixture.keys().namedKeys().rotate(stored("a"));
+        fixture.keys().rotation().rotate(KeyTarget.of(stored("a")), VersionOptions.NEXT);
         assertThat(client.send("GET /keys/a/rotationpolicy").text("/attributes/expiryTime"))
                 .isEqualTo("P3M");
-        fixture.keys().namedKeys().change(stored("a"), List.of(), Duration.ofDays(7));
+        KeyEdit weekly = new KeyEdit.RotationPeriod(Duration.ofDays(7));
+        fixture.keys().changed(KeyTarget.of(stored("a")), new KeyChange.Edit(List.of(weekly), false));
         assertThat(client.send("GET /keys/a/rotationpolicy").text("/lifetimeActions/0/trigger/timeAfterCreate"))
                 .isEqualTo("P7D");
         assertThat(client.send(put, "{}").at("/lifetimeActions")).isEmpty();

@@ -42,6 +42,9 @@ import io.craton.hsm.core.aws.AwsRefusal;
 import io.craton.hsm.core.aws.AwsRequirement;
 import io.craton.hsm.core.aws.AwsStagedMaterial;
 import io.craton.hsm.core.aws.SameMaterial;
+import io.craton.hsm.core.azure.ItemCondition;
+import io.craton.hsm.core.azure.ItemRefusal;
+import io.craton.hsm.core.azure.VersionUpdate;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
@@ -614,6 +617,20 @@ public final class MessageRegistry {
             new Entry(1443, KeyChange.Revision.class),
             new Entry(1444, Unchanged.class),
             new Entry(1445, ObjectRefusal.class));
+    /** 1400 to 1439: the conditions, rules and reasons of the Key Vault API. */
+    private static final List<Entry> KEY_VAULT = List.of(
+            new Entry(1400, KeyChange.ByRule.class),
+            new Entry(1401, VersionUpdate.class),
+            new Entry(1402, ItemCondition.Is.class),
+            new Entry(1403, ItemCondition.KnownType.class),
+            new Entry(1404, ItemCondition.Fingerprint.class),
+            new Entry(1405, ItemCondition.OnlyImports.class),
+            new Entry(1406, ItemCondition.TakesVersion.class),
+            new Entry(1407, ItemCondition.AsSeen.class),
+            new Entry(1408, ItemRefusal.Plain.class),
+            new Entry(1409, ItemRefusal.UnknownType.class),
+            new Entry(1410, ItemRefusal.OtherType.class),
+            new Entry(1411, ItemRefusal.OtherOperations.class));
 
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,
@@ -627,6 +644,7 @@ public final class MessageRegistry {
                     KEYS,
                     KEY_COMMANDS,
                     OBJECT_CHANGES,
+                    KEY_VAULT,
                     AWS,
                     REPETITIONS,
                     EDITS,

@@ -125,6 +125,15 @@ public final class CertificateSigner {
      * @param force even if that is no {@linkplain KeyCertificates#requireRenewal renewal}
      */
     public Stored selfSign(Duration lifetime, boolean isAuthority, boolean force) {
+        ParsedCertificate certificate = selfSigned(lifetime, isAuthority, force);
+        // The start lies in the past, so a second check could take this for the older certificate.
+        List<ObjectHandle> stored = new KeyCertificates(keys)
+                .replace(version, KeyCertificates.labelFor(version), List.of(certificate), true);
+        return new Stored(certificate.pem(), stored.getFirst());
+    }
+
+    /** As {@link #selfSign}, for a caller that stores the certificate itself. */
+    public ParsedCertificate selfSigned(Duration lifetime, boolean isAuthority, boolean force) {
         if (!force) {
             requireRenewal(lifetime, isAuthority);
         }
@@ -143,13 +152,8 @@ public final class CertificateSigner {
                 subject,
                 now.minus(StatementFormat.CLOCK_SKEW),
                 now.plus(lifetime));
-        ParsedCertificate certificate = ParsedCertificate.parse(
-                        Octets.wrap(sign(writer.toBeSigned(subject, publicKey, extensions))))
+        return ParsedCertificate.parse(Octets.wrap(sign(writer.toBeSigned(subject, publicKey, extensions))))
                 .orElseThrow(() -> new IllegalStateException("the certificate that was just written is malformed"));
-        // The start lies in the past, so a second check could take this for the older certificate.
-        List<ObjectHandle> stored = new KeyCertificates(keys)
-                .replace(version, KeyCertificates.labelFor(version), List.of(certificate), true);
-        return new Stored(certificate.pem(), stored.getFirst());
     }
 
     private byte[] sign(byte[] toBeSigned) {

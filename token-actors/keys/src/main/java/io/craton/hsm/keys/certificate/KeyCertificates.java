@@ -17,8 +17,8 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.token.KeyWording;
-import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenObject;
+import io.craton.hsm.keys.use.PublicKeyVersion;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -124,33 +124,27 @@ public record KeyCertificates(KeyService keys) {
         replace(version, templates);
     }
 
-    /** Stores only the issuers, as {@link #replaceChain} does. */
-    public void addIssuers(Key key, List<ParsedCertificate> chain) {
-        List<Template> missing = missingIssuers(key, chain);
-        if (!missing.isEmpty()) {
-            new ObjectCreator(keys.token()).create(missing);
-        }
-    }
-
     /**
-     * For protocols that have no warnings: refuses a chain whose issuers would not all be stored.
+     * The issuers of a chain that the token lacks. For protocols that have no warnings, it refuses a chain whose issuers
+     * would not all be stored.
      *
      * @param key empty if the caller is about to create the key
      * @param addsVersion whether the caller is about to create the version that gets the chain
      */
-    public void requireIssuers(Optional<Key> key, boolean addsVersion, List<ParsedCertificate> chain) {
+    public List<Template> issuersToStore(Optional<Key> key, boolean addsVersion, List<ParsedCertificate> chain) {
         List<Optional<KeyUser>> owners =
                 new ArrayList<>(key.map(KeyCertificates::owners).orElse(List.of()));
         if (addsVersion) {
             owners.add(Optional.of(keys.token().user()));
         }
-        if (lacking(owners, chain).anyMatch(it -> permitted(owners, it).isEmpty())) {
-            throw new Refusal(
-                    ProblemKind.NOT_ALLOWED,
-                    "The application cannot store the issuers of this certificate. That needs a key of its own, and the"
-                            + " right create on a prefix such as shop-*. Otherwise, leave the issuers out, or have an"
-                            + " operator add them first with \"craton-admin key import\".");
-        }
+        return lacking(owners, chain)
+                .map(issuer -> permitted(owners, issuer)
+                        .orElseThrow(() -> new Refusal(
+                                ProblemKind.NOT_ALLOWED,
+                                "The application cannot store the issuers of this certificate. That needs a key of its own,"
+                                        + " and the right create on a prefix such as shop-*. Otherwise, leave the issuers out,"
+                                        + " or have an operator add them first with \"craton-admin key import\".")))
+                .toList();
     }
 
     private List<Template> missingIssuers(Key key, List<ParsedCertificate> chain) {
@@ -202,10 +196,16 @@ public record KeyCertificates(KeyService keys) {
 
     /** Newest first. */
     private Stream<ParsedCertificate> own(Key.Version version) {
-        List<TokenObject> own = of(version);
+        // The answer to a change has the certificates, unless they are very long.
+        List<TokenObject> own = version.certificates().stream()
+                .map(it -> it.attributes().has(AttributeType.VALUE) ? TokenObject.of(it) : keys.object(it.handle()))
+                .toList();
         // A certificate that states no public key belongs to the key by its ID alone.
-        Octets publicKey =
-                own.isEmpty() ? Octets.EMPTY : keys.object(version.handle()).publicKey();
+        Octets publicKey = own.isEmpty()
+                ? Octets.EMPTY
+                : PublicKeyVersion.of(keys.token(), version)
+                        .map(PublicKeyVersion::info)
+                        .orElse(Octets.EMPTY);
         return own.reversed().stream()
                 .flatMap(object -> ParsedCertificate.of(object).stream())
                 .filter(it -> publicKey.isEmpty() || it.publicKey().equals(publicKey));

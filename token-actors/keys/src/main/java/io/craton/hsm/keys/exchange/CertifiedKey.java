@@ -5,8 +5,12 @@ import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.Precondition;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -98,7 +102,7 @@ public final class CertifiedKey implements AutoCloseable {
     }
 
     /** Files have their certificates in any order. Those that do not belong to the chain are left out. */
-    private static List<ParsedCertificate> chainOf(KeyService keys, Octets publicKey, List<ParsedCertificate> given) {
+    static List<ParsedCertificate> chainOf(KeyService keys, Octets publicKey, List<ParsedCertificate> given) {
         ParsedCertificate own = given.stream()
                 .filter(it -> it.publicKey().equals(publicKey))
                 .max(KeyCertificates.BY_EXPIRY)
@@ -106,57 +110,43 @@ public final class CertifiedKey implements AutoCloseable {
         return new KeyCertificates(keys).chain(own, given);
     }
 
-    /** Gives the selected version the certificate that is for it, and stores the issuers that are among the others. */
-    static void certify(KeyService keys, Key key, List<ParsedCertificate> given) {
-        if (given.size() > MAX_CERTIFICATES) {
-            throw Refusal.malformed("A chain can be given in at most " + MAX_CERTIFICATES + " certificates.");
-        }
-        List<ParsedCertificate> chain =
-                chainOf(keys, keys.object(key.selectedVersion().handle()).publicKey(), given);
-        KeyCertificates certificates = new KeyCertificates(keys);
-        certificates.requireIssuers(Optional.of(key), false, chain);
-        certificates.replaceChain(key, chain);
-    }
-
     /** Those that the private key will have, as far as they follow from its value. */
     public Attributes attributes() {
         return attributes;
     }
 
-    /** Creates the key with its certificate in one change, and then the issuers. */
-    public Key create(String name, KeyProperties properties) {
-        new KeyCertificates(keys).requireIssuers(Optional.empty(), true, chain);
+    /** Creates the key with its certificate and the issuers in one change. */
+    public Key create(String name, KeyProperties properties, List<KeyChange> then) {
         Octets id = ObjectCreator.randomId();
-        Key created = keys.importKey(name, material(keys.spelling(name), id), properties.withId(id));
-        new KeyCertificates(keys).addIssuers(created, chain);
-        return created;
+        return keys.importKey(name, material(Optional.empty(), keys.spelling(name), id), properties.withId(id), then);
     }
 
     /**
-     * Adds a version with its certificate in one change, and then the issuers. If the latest version already has this
-     * private key, it gets the certificate instead, so the call can be repeated.
+     * Adds a version with its certificate and the issuers in one change, and selects it. If the latest version already has
+     * this private key, it gets the certificate instead, so the call can be repeated.
+     *
+     * @param fits what the caller demands of the key
      */
-    public Key addTo(Key present, List<KeyEdit> edits) {
-        KeyCertificates certificates = new KeyCertificates(keys);
-        Octets publicKey = keys.object(present.versions().getLast().handle()).publicKey();
-        certificates.requireIssuers(
-                Optional.of(present), !publicKey.equals(chain.getFirst().publicKey()), chain);
-        Key after = keys.namedKeys().addVersion(present, material("", Octets.EMPTY), edits);
-        Key latest = after.selecting(after.versions().getLast());
-        if (certificates
-                .newest(latest.selectedVersion())
-                .filter(it -> it.encoded().equals(chain.getFirst().encoded()))
-                .isPresent()) {
-            certificates.addIssuers(latest, chain);
-            return latest;
+    public Key addTo(PendingCertificate present, Precondition fits, VersionOptions options) {
+        KeyTarget target = present.target().provided(fits, KeyOrigin.IMPORTED);
+        if (!present.publicKey().equals(chain.getFirst().publicKey())) {
+            return keys.rotation().addVersion(target, options, material(Optional.of(present.key()), "", Octets.EMPTY));
         }
-        certificates.replaceChain(latest, chain);
-        return keys.find(latest.selected());
+        new ObjectCreator(keys.token()).requireUsable(present.latest().version(), attributes);
+        KeyChange edit = new KeyChange.Edit(options.edits(), true);
+        return present.certify(
+                chain,
+                target,
+                Stream.concat(Stream.of(edit), options.then().stream()).toList());
     }
 
     /** It shares the value with the file. */
-    private SuppliedKey material(String label, Octets id) {
-        return new SuppliedKey(key, List.of(chain.getFirst().template(label, id)));
+    private SuppliedKey material(Optional<Key> present, String label, Octets id) {
+        List<Template> issuers = new KeyCertificates(keys).issuersToStore(present, true, chain);
+        return new SuppliedKey(
+                key,
+                Stream.concat(Stream.of(chain.getFirst().template(label, id)), issuers.stream())
+                        .toList());
     }
 
     /**

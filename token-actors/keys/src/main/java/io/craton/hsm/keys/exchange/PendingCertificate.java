@@ -2,24 +2,34 @@ package io.craton.hsm.keys.exchange;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.azure.ItemCondition;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
-import io.craton.hsm.core.key.Obstacle;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.KindOfKey;
+import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.AzureNote;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.CertificateProfile;
 import io.craton.hsm.keys.certificate.CertificateSigner;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
+import io.craton.hsm.keys.token.TokenKeyAccess;
+import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.token.TokenRefusals;
 import java.util.List;
 import java.util.Optional;
@@ -27,16 +37,20 @@ import java.util.stream.Stream;
 
 /**
  * The next certificate of a key, from its request until it is stored. It is for the latest version, and a new version stays
- * staged until it has it. Methods block, and throw a {@link Refusal}.
+ * staged until it has it. Each change is one command, and is refused if the key is no longer
+ * {@linkplain ItemCondition.AsSeen as seen}. Methods block, and throw a {@link Refusal}.
+ *
+ * @param key with its latest version selected
  */
-public record PendingCertificate(KeyService keys, Key key) {
-    public PendingCertificate {
-        key = key.selecting(key.versions().getLast());
+public record PendingCertificate(KeyService keys, Key key, VersionDetails latest) {
+    public static PendingCertificate of(KeyService keys, Key key) {
+        Key.Version latest = key.versions().getLast();
+        return new PendingCertificate(keys, key.selecting(latest), keys.details(latest));
     }
 
-    /** Whether a key was made for a certificate. Such a key has the content type of its file, which no rotation passes on. */
-    public static boolean isRequested(Attributes key) {
-        return !key.text(AttributeType.VENDOR_CONTENT_TYPE).isEmpty();
+    /** @param key as a change of its latest version has returned it */
+    public static PendingCertificate changed(KeyService keys, Key key) {
+        return new PendingCertificate(keys, key, new VersionDetails(key.selectedVersion()));
     }
 
     /** The token checks the rights again. This check only keeps a key from being created without its certificate. */
@@ -44,21 +58,38 @@ public record PendingCertificate(KeyService keys, Key key) {
         if (spec.type().isSecret()) {
             throw Refusal.malformed("The key of a certificate must have the type RSA or EC.");
         }
-        for (Right right : List.of(Right.SIGN, Right.DESTROY)) {
-            keys.namedKeys().require(right, keys.spelling(name), spec, "create a certificate");
-        }
+        Attributes key = spec.template(keys.spelling(name), KeyProperties.DEFAULT, ObjectClass.PRIVATE_KEY).toBuilder()
+                .put(ObjectClass.PRIVATE_KEY)
+                .put(spec.type())
+                .build();
+        require(keys, Right.SIGN, key);
+        require(keys, Right.DESTROY, key);
         Attributes certificate = Attributes.builder()
                 .put(ObjectClass.CERTIFICATE)
                 .put(AttributeType.TOKEN, true)
                 .putText(AttributeType.LABEL, keys.spelling(name))
                 .build();
-        if (!keys.token().permits(Right.CREATE, certificate)) {
-            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "create a certificate", Right.CREATE.text());
+        require(keys, Right.CREATE, certificate);
+    }
+
+    private static void require(KeyService keys, Right right, Attributes object) {
+        if (!keys.token().permits(right, object)) {
+            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, "create a certificate", right.text());
         }
     }
 
     private Key.Version version() {
-        return key.selectedVersion();
+        return latest.version();
+    }
+
+    /** The latest version, as long as no other request has changed it or added one. */
+    public KeyTarget target() {
+        return KeyTarget.of(keys.named(NameKind.KEY, key.name()), KindOfKey.KEY, ItemCondition.AsSeen.of(version()))
+                .inVersion(version().number());
+    }
+
+    private KeyTarget liveTarget() {
+        return target().provided(ItemCondition.Is.LIVE);
     }
 
     private boolean isStaged() {
@@ -67,13 +98,12 @@ public record PendingCertificate(KeyService keys, Key key) {
 
     /** A version that an operator or a schedule has staged waits for an operator instead. */
     private boolean versionWaits() {
-        return isRequested(keys.details(version()).attributes())
+        return ItemCondition.awaitsCertificate(version())
                 && (isStaged() || version().certificates().isEmpty());
     }
 
     public boolean isOpen() {
-        String renewed =
-                AzureNote.RENEWED_CERTIFICATE.of(keys.details(version()).attributes());
+        String renewed = AzureNote.RENEWED_CERTIFICATE.of(latest.attributes());
         return versionWaits() || (!renewed.isEmpty() && renewed.equals(thumbprint()));
     }
 
@@ -85,15 +115,18 @@ public record PendingCertificate(KeyService keys, Key key) {
     }
 
     /**
-     * Opens a request for a new version, or for the latest one if that has this size and still waits or is to be kept.
+     * Whether the next certificate is for the latest version, because that has this size and still waits or is to be kept.
      *
-     * @param edits of that version, with its content type. A version that is kept also keeps its permitted operations.
+     * @throws Refusal if the key could not sign for it
      */
-    public Key open(KeySpec spec, boolean keepsKey, List<KeyEdit> edits) {
-        CertificateSigner.requireSuitable(keys.object(version().handle()));
-        boolean fits = KeySpec.describe(keys.details(version()).attributes()).equals(spec.toString());
+    public boolean takesLatest(KeySpec spec, boolean keepsKey) {
+        if (key.isSoftDeleted()) {
+            return false;
+        }
+        CertificateSigner.requireSuitable(TokenObject.of(version().main()));
+        boolean fits = KeySpec.describe(latest.attributes()).equals(spec.toString());
         if (!fits || !(versionWaits() || (keepsKey && !isStaged()))) {
-            return keys.namedKeys().stage(key, edits, spec.parameters());
+            return false;
         }
         Availability availability = keys.availability(version());
         if (!versionWaits() && availability.refused().contains(LimitedOperation.SIGN)) {
@@ -102,47 +135,101 @@ public record PendingCertificate(KeyService keys, Key key) {
                     Fault.KEY_FUNCTION_NOT_PERMITTED,
                     "The key cannot sign its next certificate, because it is " + availability.inWords() + ".");
         }
-        KeyEdit renewal = new KeyEdit.SetAzureNote(AzureNote.RENEWED_CERTIFICATE, thumbprint());
-        Stream<KeyEdit> others = edits.stream().filter(it -> !(it instanceof KeyEdit.PermittedOperations));
-        return keys.editVersion(key, Stream.concat(others, Stream.of(renewal)).toList());
+        return true;
     }
 
-    /** In DER. It is not stored, so it is signed again. Empty if none is open, or the caller cannot sign with the version. */
+    /** The change that opens a request for the latest version. That keeps its permitted operations. */
+    public KeyChange opening(List<KeyEdit> edits) {
+        KeyEdit renewal = new KeyEdit.SetAzureNote(AzureNote.RENEWED_CERTIFICATE, thumbprint());
+        Stream<KeyEdit> others = edits.stream().filter(it -> !(it instanceof KeyEdit.PermittedOperations));
+        return new KeyChange.Edit(Stream.concat(others, Stream.of(renewal)).toList(), true);
+    }
+
+    /** In DER. It is not stored, so it is signed again. Empty if the caller cannot sign with the version. */
     public Optional<byte[]> request(CertificateProfile profile) {
-        boolean isHeld = keys.availability(version()).obstacles().stream().anyMatch(Obstacle::isHold);
-        return isOpen() && !isHeld && keys.permits(Right.SIGN, key)
+        return latest.isEnabled() && keys.permits(Right.SIGN, key)
                 ? Optional.of(new CertificateSigner(keys, key, profile).encodedRequest())
                 : Optional.empty();
     }
 
-    public PendingCertificate selfSign(CertificateProfile profile) {
-        new CertificateSigner(keys, key, profile)
-                .selfSign(profile.lifetime(keys.time().instant()), false, false);
-        return completed();
+    /** Sends nothing if there are no changes. */
+    public void change(List<KeyChange> changes) {
+        if (!changes.isEmpty()) {
+            keys.change(liveTarget(), new KeyChange.All(changes));
+        }
     }
 
-    /** @param given the certificate and its issuers, in any order */
-    public PendingCertificate merge(List<ParsedCertificate> given) {
+    /** @param then changes of the version that are made together with its certificate */
+    public void selfSign(CertificateProfile profile, List<KeyChange> then) {
+        ParsedCertificate certificate = new CertificateSigner(keys, key, profile)
+                .selfSigned(profile.lifetime(keys.time().instant()), false, false);
+        store(certificate, List.of(), liveTarget(), completing(then));
+    }
+
+    /**
+     * Returns the key with the certified version selected.
+     *
+     * @param given the certificate and its issuers, in any order
+     * @param update of the version, which is made together with its certificate
+     */
+    public Key merge(List<ParsedCertificate> given, KeyChange update) {
         if (!isOpen()) {
             throw new Refusal(ProblemKind.NOT_FOUND, "The certificate has no pending request. Create one first.");
         }
-        CertifiedKey.certify(keys, key, given);
-        return completed();
+        if (given.size() > CertifiedKey.MAX_CERTIFICATES) {
+            throw Refusal.malformed(
+                    "A chain can be given in at most " + CertifiedKey.MAX_CERTIFICATES + " certificates.");
+        }
+        return certify(CertifiedKey.chainOf(keys, publicKey(), given), liveTarget(), completing(List.of(update)));
     }
 
-    private PendingCertificate completed() {
-        if (isStaged()) {
-            keys.namedKeys().complete(key);
-        }
-        return new PendingCertificate(keys, keys.find(key.selected()));
+    Octets publicKey() {
+        return version().main().bytes(AttributeType.PUBLIC_KEY_INFO);
+    }
+
+    /** Stores a chain that a CA has issued for the latest version. */
+    Key certify(List<ParsedCertificate> chain, KeyTarget target, List<KeyChange> then) {
+        KeyCertificates certificates = new KeyCertificates(keys);
+        List<Template> issuers = certificates.issuersToStore(Optional.of(key), false, chain);
+        certificates.requireRenewal(version(), List.of(chain.getFirst()));
+        return store(chain.getFirst(), issuers, target, then);
+    }
+
+    private Key store(ParsedCertificate own, List<Template> issuers, KeyTarget target, List<KeyChange> then) {
+        List<Template> templates = Stream.concat(
+                        Stream.of(own.template(
+                                KeyCertificates.labelFor(version()), version().id())),
+                        issuers.stream())
+                .toList();
+        return TokenKeyAccess.keyOf(keys.token()
+                .inSession(session -> new KeyRequest.ReplaceCertificates(session, target, templates, then)));
+    }
+
+    private List<KeyChange> completing(List<KeyChange> then) {
+        return isStaged()
+                ? Stream.concat(Stream.of(keys.rotation().promotion()), then.stream())
+                        .toList()
+                : then;
     }
 
     /** Destroys a staged version that waits. A first version stays until its key is deleted. */
     public void withdraw() {
-        if (isStaged() && versionWaits()) {
-            keys.destroy(key, false);
-        } else {
-            keys.editVersion(key, List.of(new KeyEdit.SetAzureNote(AzureNote.RENEWED_CERTIFICATE, "")));
+        KeyEdit closed = new KeyEdit.SetAzureNote(AzureNote.RENEWED_CERTIFICATE, "");
+        change(List.of(
+                isStaged() && versionWaits()
+                        ? new KeyChange.Destroy(false)
+                        : new KeyChange.Edit(List.of(closed), true)));
+    }
+
+    /**
+     * Destroys the version that a failed request has just generated, unless another request has taken it over. If that
+     * fails too, the version waits as for a CA, and the next creation uses it.
+     */
+    public void discard() {
+        try {
+            keys.change(target(), new KeyChange.Destroy(false));
+        } catch (Refusal _) {
+            // The audit log has this refusal, and the caller needs the first one.
         }
     }
 }

@@ -2,6 +2,7 @@ package io.craton.hsm.keys.lifecycle;
 
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
@@ -19,6 +20,11 @@ public record KeyCreator(TokenKeyAccess access) {
 
     public Key generate(String name, KeySpec spec, KeyProperties properties) {
         return generate(name, spec, properties, properties.creation(), access.token()::explained);
+    }
+
+    /** @param then changes of the new key that are made together with it */
+    public Key generate(String name, KeySpec spec, KeyProperties properties, List<KeyChange> then) {
+        return generate(name, spec, properties, properties.creation().followedBy(then), access.token()::explained);
     }
 
     Key generate(
@@ -50,9 +56,13 @@ public record KeyCreator(TokenKeyAccess access) {
 
     /** @param version the number of its first version */
     public Key importKey(String name, SuppliedKey material, KeyProperties properties, int version) {
+        return importKey(name, material, properties, new KeyCreation(version, properties.edits()));
+    }
+
+    public Key importKey(String name, SuppliedKey material, KeyProperties properties, KeyCreation creation) {
         NameRules.check(name);
         TokenAccess token = access.token();
         List<Template> parts = material.parts(token, it -> properties.attributes(name, it, material.type()));
-        return new ObjectCreator(token).createKey(name, new KeyCreation(version, properties.edits()), parts);
+        return new ObjectCreator(token).createKey(name, creation, parts);
     }
 }

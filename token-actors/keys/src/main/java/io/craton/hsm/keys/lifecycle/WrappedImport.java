@@ -76,13 +76,16 @@ public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey)
         // An HMAC key may have any length.
         String kind =
                 key.spec().type() == KeyType.GENERIC_SECRET ? "" : key.spec().toString();
-        return importKey(key, kind, period, wrapped);
+        return importKey(
+                key,
+                kind,
+                wrapped,
+                NamedKeys.scheduled(key.properties(), period).creation());
     }
 
     /** @param kind the type and size that the key must have, as {@link KeySpec#describe} has them; empty for any size */
-    public Key importKey(KeyEstablishment.NewKey key, String kind, Duration period, Wrapped wrapped) {
+    public Key importKey(KeyEstablishment.NewKey key, String kind, Wrapped wrapped, KeyCreation creation) {
         NameRules.check(key.name());
-        KeyCreation creation = NamedKeys.scheduled(key.properties(), period).creation();
         OperationSpec use = wrapped.use(wrappingKey.get());
         return explained(
                 kind,

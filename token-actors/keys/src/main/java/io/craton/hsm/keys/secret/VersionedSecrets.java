@@ -26,7 +26,6 @@ import io.craton.hsm.core.key.Precondition;
 import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
-import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
@@ -210,9 +209,8 @@ public final class VersionedSecrets {
         throw new Refusal(ProblemKind.TOO_MANY_REQUESTS, "Other requests keep changing the secret. Try again.");
     }
 
-    /** As {@link #put}, for a version with its own texts and constraints. Selects it. */
-    public Key putDescribed(String name, Octets value, List<KeyEdit> edits, boolean isEnabled) {
-        List<KeyChange> then = isEnabled ? List.of() : List.of(new KeyChange.SetHold(KeyHold.VERSION, true));
+    /** As {@link #put}, for a version with its own texts, constraints and further changes. Selects it. */
+    public Key putDescribed(String name, Octets value, List<KeyEdit> edits, List<KeyChange> then) {
         return write(name, target(name), OptionalInt.empty(), value, edits, then)
                 .secret()
                 .key();

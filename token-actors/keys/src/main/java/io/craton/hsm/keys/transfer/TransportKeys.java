@@ -75,7 +75,8 @@ public record TransportKeys(KeyService keys) {
             .put(AttributeType.ALLOWED_MECHANISMS, ONLY_TRANSFERS)
             .build();
 
-    private static final Attributes OWN = Attributes.builder()
+    /** The attributes of a key that {@link #isOwn}. */
+    public static final Attributes OWN = Attributes.builder()
             .put(ObjectClass.PRIVATE_KEY)
             .put(KeyType.RSA)
             .put(AttributeType.LOCAL, true)

@@ -20,6 +20,7 @@ import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -32,6 +33,7 @@ import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenRefusals;
+import io.craton.hsm.keys.token.VersionReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -61,7 +63,7 @@ public final class VersionOperation {
             Scheme.Purpose purpose,
             MechanismChoice choice,
             Octets context) {
-        VersionDetails details = VersionDetails.of(token, version);
+        VersionDetails details = new VersionReader(token).details(version);
         this.token = token;
         this.name = name;
         this.version = version;

@@ -272,7 +272,7 @@ class CachedNamesTest {
     @Test
     void seesThatADateHasPassed() {
         long soon = owner().time().millis() + 1_000;
-        owner().editVersion(web, List.of(new KeyEdit.Expires(soon)));
+        owner().edit(web, List.of(new KeyEdit.Expires(soon)));
         useBystander();
 
         Awaitility.await()

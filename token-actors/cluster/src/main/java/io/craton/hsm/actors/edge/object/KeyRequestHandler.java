@@ -283,7 +283,7 @@ public final class KeyRequestHandler {
                 .toList();
         return factory.withDrafts(call, request.session(), templates, drafts -> {
             KeyCommand command = new KeyCommand.ReplaceCertificates(
-                    requester(call, scope), request.target(), placement.sealed(scope.slot(), drafts));
+                    requester(call, scope), request.target(), placement.sealed(scope.slot(), drafts), request.then());
             return commands.send(call, scope, command);
         });
     }

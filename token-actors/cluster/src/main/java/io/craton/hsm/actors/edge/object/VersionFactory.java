@@ -9,6 +9,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
+import io.craton.hsm.core.key.Issuers;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyQuestion;
@@ -147,8 +148,14 @@ record VersionFactory(
     /** The templates get the labels of the current version first, because the grant to create them depends on these. */
     private Outcome<List<NewObject>> supplied(Call call, KeyRequest.AddVersion request, Planned planned) {
         Key.Version current = planned.current();
-        List<Template> given =
-                request.templates().stream().map(it -> labelled(it, current)).toList();
+        boolean isOneVersion = request.templates().stream()
+                .skip(1)
+                .allMatch(it -> it.keyMaterial().isEmpty());
+        List<Attributes> all =
+                request.templates().stream().map(Template::attributes).toList();
+        List<Template> given = request.templates().stream()
+                .map(it -> isOneVersion && Issuers.isIssuer(it.attributes(), all) ? it : labelled(it, current))
+                .toList();
         if (!given.getFirst()
                 .attributes()
                 .keyType()

@@ -1,17 +1,17 @@
-package io.craton.hsm.keys.use;
+package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
-import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.usage.UserAndTime;
-import io.craton.hsm.keys.token.TokenAccess;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -29,25 +29,6 @@ public record VersionDetails(Key.Version version) {
     public static final List<Operation> OPERATIONS = List.of(
             Operation.SIGN, Operation.VERIFY, Operation.ENCRYPT, Operation.DECRYPT, Operation.WRAP, Operation.UNWRAP);
 
-    /** A key has only the short attributes of the versions that are not current, so this reads those from the node's cache. */
-    public static VersionDetails of(TokenAccess token, Key.Version version) {
-        if (version.stage() == Key.Stage.CURRENT) {
-            return new VersionDetails(version);
-        }
-        List<Key.Part> parts = new ArrayList<>(version.parts());
-        Attributes all = token.object(version.handle()).attributes();
-        parts.set(
-                0,
-                version.main()
-                        .with(
-                                all.has(AttributeType.VALUE)
-                                        ? all.toBuilder()
-                                                .remove(AttributeType.VALUE)
-                                                .build()
-                                        : all));
-        return new VersionDetails(version.with(parts));
-    }
-
     public Attributes attributes() {
         return version.main().attributes();
     }
@@ -61,6 +42,40 @@ public record VersionDetails(Key.Version version) {
     public long updatedSeconds() {
         long edited = version.status().record().constraints().editedMillis();
         return Math.max(createdSeconds(), TimeUnit.MILLISECONDS.toSeconds(Math.max(edited, version.changedMillis())));
+    }
+
+    /**
+     * Whether nobody has switched it off. Tools write this back, so it follows only holds: a passing reason would stay as
+     * one. A deleted key shows what it will be after its recovery.
+     */
+    public boolean isEnabled() {
+        if (!version.holds().isEmpty()) {
+            return version.holds().equals(List.of(KeyHold.DELETION));
+        }
+        // The original of a copy and the public key can have holds of their own.
+        return version.parts().stream()
+                .filter(it -> it.isKey() || it.handle().equals(version.handle()))
+                .noneMatch(it -> KeyValidity.of(it.attributes()).isDisabled());
+    }
+
+    /** The start of what both the constraints and the dates of the state allow. */
+    public Optional<Long> notBeforeSeconds() {
+        return seconds(Math.max(
+                version.constraints().notBeforeMillis(),
+                version.status().validity().startMillis()));
+    }
+
+    /** The end of that period. */
+    public Optional<Long> expiresSeconds() {
+        return seconds(Math.min(
+                version.constraints().expiresMillis(),
+                version.status().validity().endMillis()));
+    }
+
+    private static Optional<Long> seconds(long millis) {
+        return millis == Long.MIN_VALUE || millis == Long.MAX_VALUE
+                ? Optional.empty()
+                : Optional.of(TimeUnit.MILLISECONDS.toSeconds(millis));
     }
 
     /** Twelve bytes that tell this version from one with the same name and number that existed earlier. */
@@ -80,11 +95,18 @@ public record VersionDetails(Key.Version version) {
         return Octets.copyOf(digest.digest(), 0, FINGERPRINT_BYTES);
     }
 
-    /** What its usage attributes permit, where wrapping stands for {@link KeyEstablishment#wrapData}. A new set. */
+    /** What its usage attributes permit, where wrapping stands for wrapping the caller's bytes. A new set. */
     public Set<Operation> usages() {
         return OPERATIONS.stream()
                 .filter(this::hasUsage)
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Operation.class)));
+    }
+
+    /** What both its attributes and its constraints permit. A new set. */
+    public Set<Operation> operations() {
+        Set<Operation> operations = usages();
+        operations.retainAll(version.constraints().permitted());
+        return operations;
     }
 
     private boolean hasUsage(Operation operation) {
