@@ -1,11 +1,11 @@
-"""The group many-keys of bin/bench targets: Transit encryption over many keys, quiet and beside changes of other things.
+"""The group many-keys of bin/bench targets: Transit encryption over many keys, quiet and beside other changes.
 
 Usage: many_keys.py URL CA_FILE KEYS ROUNDS BLOCKS NODE_PIDS LOAD_COMMAND...
 
 The token is in VAULT_TOKEN, and LOAD_COMMAND is craton-load without its last arguments. Before each block of 100
-encryptions, a busy phase writes a secret, and lets a PKCS#11 process log in and end. At 1,000 encryptions a second, that
-is ten of each a second. Only the encryptions are counted. Prints a line for each round: the processor time of all nodes
-for one encryption in microseconds, first busy and then quiet.
+encryptions, a busy phase writes a secret, and lets a PKCS#11 process log in and end. At 1,000 encryptions a second,
+that is ten of each a second. Only the encryptions are counted. Prints a line for each round: the processor time of all
+nodes for one encryption in microseconds, first busy and then quiet.
 """
 import http.client
 import json
