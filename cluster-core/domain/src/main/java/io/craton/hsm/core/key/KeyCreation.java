@@ -1,6 +1,7 @@
 package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.object.Attributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  *     lists only the objects of the first.
  * @param before conditions and changes of other objects, which come first in the same command
  * @param uid 16 random bytes for the CKA_UNIQUE_ID of the first object, if the command refers to that
+ * @param companions public keys and certificates that the calling node stores together with an unwrapped key
  */
 public record KeyCreation(
         int firstVersion,
@@ -28,7 +30,8 @@ public record KeyCreation(
         Optional<CreationBasis> basis,
         boolean hasHistory,
         List<KeyChange.Independent> before,
-        Optional<Octets> uid) {
+        Optional<Octets> uid,
+        List<Attributes> companions) {
     /** A key that begins with version 1. */
     public static final KeyCreation DEFAULT = new KeyCreation(1);
 
@@ -37,7 +40,7 @@ public record KeyCreation(
     }
 
     public KeyCreation(int firstVersion, List<KeyEdit> edits) {
-        this(firstVersion, edits, false, List.of(), Optional.empty(), false, List.of(), Optional.empty());
+        this(firstVersion, edits, false, List.of(), Optional.empty(), false, List.of(), Optional.empty(), List.of());
     }
 
     public KeyCreation {
@@ -48,15 +51,15 @@ public record KeyCreation(
     }
 
     public KeyCreation with(List<KeyEdit> chosen) {
-        return new KeyCreation(firstVersion, chosen, ignoresCase, then, basis, hasHistory, before, uid);
+        return new KeyCreation(firstVersion, chosen, ignoresCase, then, basis, hasHistory, before, uid, companions);
     }
 
     public KeyCreation ignoringCase(boolean chosen) {
-        return new KeyCreation(firstVersion, edits, chosen, then, basis, hasHistory, before, uid);
+        return new KeyCreation(firstVersion, edits, chosen, then, basis, hasHistory, before, uid, companions);
     }
 
     public KeyCreation followedBy(List<KeyChange> chosen) {
-        return new KeyCreation(firstVersion, edits, ignoresCase, chosen, basis, hasHistory, before, uid);
+        return new KeyCreation(firstVersion, edits, ignoresCase, chosen, basis, hasHistory, before, uid, companions);
     }
 
     public KeyCreation basedOn(CreationBasis.Relation relation, KeyTarget key) {
@@ -68,19 +71,26 @@ public record KeyCreation(
                 Optional.of(new CreationBasis(relation, key)),
                 hasHistory,
                 before,
-                uid);
+                uid,
+                companions);
     }
 
     public KeyCreation withHistory() {
-        return new KeyCreation(firstVersion, edits, ignoresCase, then, basis, true, before, uid);
+        return new KeyCreation(firstVersion, edits, ignoresCase, then, basis, true, before, uid, companions);
     }
 
     public KeyCreation after(List<KeyChange.Independent> chosen) {
-        return new KeyCreation(firstVersion, edits, ignoresCase, then, basis, hasHistory, List.copyOf(chosen), uid);
+        return new KeyCreation(
+                firstVersion, edits, ignoresCase, then, basis, hasHistory, List.copyOf(chosen), uid, companions);
     }
 
     public KeyCreation withUid(Octets chosen) {
-        return new KeyCreation(firstVersion, edits, ignoresCase, then, basis, hasHistory, before, Optional.of(chosen));
+        return new KeyCreation(
+                firstVersion, edits, ignoresCase, then, basis, hasHistory, before, Optional.of(chosen), companions);
+    }
+
+    public KeyCreation withCompanions(List<Attributes> chosen) {
+        return new KeyCreation(firstVersion, edits, ignoresCase, then, basis, hasHistory, before, uid, chosen);
     }
 
     /** All that it may change besides storing the objects. */

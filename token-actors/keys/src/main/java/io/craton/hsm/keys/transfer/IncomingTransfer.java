@@ -113,24 +113,26 @@ public final class IncomingTransfer {
                 .requireUsable(
                         keys.find(it).selectedVersion(),
                         keys.object(transportKey).attributes()));
-        ObjectHandle key = known.orElseGet(() -> unwrap(keys.token(), transportKey, template));
         List<Attributes> related = manifest.related().stream()
                 .map(it -> TransferredObjects.related(it).orElseThrow())
                 .toList();
         List<Attributes> missing =
                 related.stream().filter(it -> find(keys.token(), it).isEmpty()).toList();
-        if (known.isPresent() && missing.stream().anyMatch(IncomingTransfer::isCertificate)) {
+        List<Attributes> publicKeys =
+                missing.stream().filter(it -> !isCertificate(it)).toList();
+        boolean lacksCertificate = publicKeys.size() < missing.size();
+        if (known.isEmpty() && !(lacksCertificate && hasCertificateFor(keys.token(), template))) {
+            return new Stored(unwrap(keys.token(), transportKey, template, missing), false);
+        }
+        ObjectHandle key = known.orElseGet(() -> unwrap(keys.token(), transportKey, template, publicKeys));
+        if (known.isPresent() && lacksCertificate) {
             requireRenewal(keys, key, related);
         }
-        missing.stream()
-                .filter(it -> !isCertificate(it))
-                .forEach(
-                        it -> keys.token().inSession(session -> new HsmRequest.CreateObject(session, Template.of(it))));
-        if (known.isEmpty() && !missing.isEmpty()) {
-            // The public key was created on its own, and so without constraints.
-            keys.edit(keys.find(key), manifest.constraints().edits());
+        if (known.isPresent() && !publicKeys.isEmpty()) {
+            new ObjectCreator(keys.token())
+                    .create(publicKeys.stream().map(Template::of).toList());
         }
-        if (missing.stream().anyMatch(IncomingTransfer::isCertificate)) {
+        if (lacksCertificate) {
             // They may have been renewed since an earlier transfer.
             List<Template> certificates = related.stream()
                     .filter(IncomingTransfer::isCertificate)
@@ -139,6 +141,16 @@ public final class IncomingTransfer {
             keys.token().inSession(session -> new KeyRequest.ReplaceCertificates(session, key, certificates));
         }
         return new Stored(key, known.isPresent());
+    }
+
+    private static boolean hasCertificateFor(TokenAccess token, Attributes key) {
+        return !token.find(Attributes.builder()
+                        .put(ObjectClass.CERTIFICATE)
+                        .put(
+                                AttributeType.PUBLIC_KEY_INFO,
+                                key.bytes(AttributeType.PUBLIC_KEY_INFO).orElseThrow())
+                        .build())
+                .isEmpty();
     }
 
     /** A transfer cannot be forced, so its refusal has no reason that would suggest that. */
@@ -161,13 +173,14 @@ public final class IncomingTransfer {
         return object.objectClass().equals(Optional.of(ObjectClass.CERTIFICATE));
     }
 
-    private ObjectHandle unwrap(TokenAccess token, ObjectHandle transportKey, Attributes template) {
+    private ObjectHandle unwrap(
+            TokenAccess token, ObjectHandle transportKey, Attributes template, List<Attributes> companions) {
         OperationSpec use =
                 new OperationSpec(TransferFile.MECHANISM, TransferFile.parameters(file.manifest()), transportKey);
         try {
             return token.create(
                     label(),
-                    KeyCreation.DEFAULT.with(manifest.constraints().edits()),
+                    KeyCreation.DEFAULT.with(manifest.constraints().edits()).withCompanions(companions),
                     session -> new HsmRequest.UnwrapKey(
                             session, use, file.wrappedKey().toByteArray(), Template.of(template)));
         } catch (Refusal refusal) {

@@ -117,7 +117,7 @@ public final class KeyRequestHandler {
             case KeyRequest.StatefulSigning it -> statefulSigning(call, it);
             case KeyRequest.Changing it
             when isTooLong(it.target().selector()) -> Outcome.refused(KeyRefusal.NO_SUCH_KEY);
-            case KeyRequest.Change it when it.change() instanceof KeyChange.SetSchedule -> schedule(call, it);
+            case KeyRequest.Change it when isOperatorsSchedule(call, it) -> schedule(call, it);
             case KeyRequest.Change it -> apply(call, it);
             case KeyRequest.ChangeSecret it -> changeSecret(call, it);
             case KeyRequest.Rotate it -> versions.generate(call, it);
@@ -146,6 +146,13 @@ public final class KeyRequestHandler {
     private Outcome<Boolean> statefulSigning(Call call, KeyRequest.StatefulSigning request) {
         return tokens.ask(call, request.scope().slot(), to -> new TokenMessage.StatefulSigning(request.change(), to))
                 .map(TokenReply.StatefulSigningIs::isOn);
+    }
+
+    /** An operator can schedule any key, so this node checks that it could generate a successor. */
+    private static boolean isOperatorsSchedule(Call call, KeyRequest.Change request) {
+        return request.change() instanceof KeyChange.SetSchedule
+                || (call.principal() instanceof Principal.Operator
+                        && request.change().steps().anyMatch(KeyChange.SetSchedule.class::isInstance));
     }
 
     private Outcome<KeyChangeResult> schedule(Call call, KeyRequest.Change request) {

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Creates objects: generates or imports keys on this node, seals them, and stores them in the token or session.
@@ -452,8 +453,21 @@ public final class ObjectFactory {
     private Outcome<ObjectHandle> placeOne(
             Call call, SessionHandle session, Template template, Draft draft, Optional<KeyCreation> creation) {
         try (draft) {
-            return placement
-                    .place(call, session, List.of(placement.ids().withDefault(draft, template)), creation)
+            Draft main = placement.ids().withDefault(draft, template);
+            List<Attributes> companions = creation.map(KeyCreation::companions).orElse(List.of());
+            if (companions.isEmpty()) {
+                return placement.place(call, session, List.of(main), creation).map(List::getFirst);
+            }
+            return withDrafts(
+                            call,
+                            session,
+                            companions.stream().map(Template::of).toList(),
+                            others -> placement.place(
+                                    call,
+                                    session,
+                                    Stream.concat(Stream.of(main), others.stream())
+                                            .toList(),
+                                    creation.map(it -> it.withCompanions(List.of()))))
                     .map(List::getFirst);
         }
     }
