@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.keys.token.TokenObject;
@@ -91,10 +92,10 @@ abstract class KmsPluginCases {
 
         token.granted("guarded", "encrypt,decrypt");
         String keyId = keyId(plugin);
-        Key disabled = token.keys().setEnabled(key, false);
+        Key disabled = token.keys().states().setHold(key, KeyHold.APPLICATION, true);
         assertThatThrownBy(() -> keyId(plugin)).hasMessageContaining("is disabled");
 
-        token.keys().setEnabled(disabled, true);
+        token.keys().states().setHold(disabled, KeyHold.APPLICATION, false);
         assertThat(keyId(plugin)).isEqualTo(keyId);
         token.granted("guarded", "encrypt");
         nanos += KmsPlugin.PROBE_INTERVAL.toNanos() - 1;

@@ -13,6 +13,7 @@ import com.nimbusds.jwt.SignedJWT;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kubernetes.wire.ExternalJWTSignerGrpc;
@@ -83,7 +84,7 @@ abstract class TokenSignerCases {
         token.keys().states().set(key.selecting(key.version(1).orElseThrow()), KeyState.COMPROMISED, "test");
         assertThat(published(signer)).containsOnlyKeys(second);
 
-        token.keys().setEnabled(key, false);
+        token.keys().states().setHold(key, KeyHold.APPLICATION, true);
         assertThatThrownBy(() -> verified(signer)).hasMessageContaining("disabled");
         assertThatThrownBy(() -> published(signer)).hasMessageStartingWith("FAILED_PRECONDITION");
     }

@@ -28,7 +28,6 @@ import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.VersionDetails;
-import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
@@ -310,35 +309,6 @@ public final class KeyService {
     /** Has all versions destroyed after a waiting period, in which the key stays usable. */
     public Key scheduleDeletion(Key key, Duration delay) {
         return access.change(key.selected(), new KeyChange.ScheduleDeletion(delay.toMillis(), false));
-    }
-
-    /** As {@link #scheduleDeletion}, and disables the key or secret until then. {@link #cancelDeletion} undoes both. */
-    public Key softDelete(Key key, Duration delay) {
-        return access.change(key.selected(), new KeyChange.ScheduleDeletion(delay.toMillis(), true));
-    }
-
-    /** As {@link #softDelete}, but an application may end the waiting period with {@link #purge}. */
-    public Key softDeleteUntilPurged(Key key, Duration retention) {
-        return access.change(key.selected(), new KeyChange.ScheduleDeletion(retention.toMillis(), true, true));
-    }
-
-    /**
-     * Stops or resumes every use of a key or secret, on behalf of an application.
-     *
-     * @throws Refusal NOT_ALLOWED to enable what an operator has disabled
-     */
-    public Key setEnabled(Key key, boolean isEnabled) {
-        return states().setHold(key, KeyHold.APPLICATION, !isEnabled);
-    }
-
-    /** As {@link #setEnabled}, for the selected version. */
-    public Key setVersionEnabled(Key key, boolean isEnabled) {
-        return states().setHold(key, KeyHold.VERSION, !isEnabled);
-    }
-
-    /** Undoes {@link #softDeleteUntilPurged}, and no other deletion. */
-    public Key recover(Key key) {
-        return access.change(key.selected(), new KeyChange.CancelDeletion(true));
     }
 
     public Key cancelDeletion(Key key) {

@@ -12,13 +12,16 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.Obstacle;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -140,9 +143,13 @@ final class AvailabilityTest {
                 case LIMIT_REACHED -> limit(key.selectedVersion().main(), protecting(), 5, 5);
                 case BYTES_USED_UP -> limit(key.selectedVersion().main(), LimitedOperation.PROTECT_BYTES, 50, 50);
                 case LIMIT_OF_ZERO -> limit(key.selectedVersion().parts().getLast(), processing(), 0, 0);
-                case VERSION_DISABLED -> keys().setVersionEnabled(key, false);
-                case DISABLED -> keys().setEnabled(key, false);
-                case DELETED -> keys().softDelete(key, Duration.ofDays(7));
+                case VERSION_DISABLED -> keys().states().setHold(key, KeyHold.VERSION, true);
+                case DISABLED -> keys().states().setHold(key, KeyHold.APPLICATION, true);
+                case DELETED ->
+                    keys().changed(
+                                    KeyTarget.of(key),
+                                    new KeyChange.ScheduleDeletion(
+                                            Duration.ofDays(7).toMillis(), true));
             }
         }
 
@@ -241,7 +248,7 @@ final class AvailabilityTest {
     void callsAKeyDecryptOnlyIfOnlyAnEarlierVersionWorks() {
         Key rotated = keys().rotation().rotate(token.generate("data", "aes"), Duration.ofDays(1), Staging.IF_NEEDED);
 
-        Key key = keys().setVersionEnabled(rotated.selecting(rotated.current()), false);
+        Key key = keys().states().setHold(rotated.selecting(rotated.current()), KeyHold.VERSION, true);
 
         assertThat(keys().availability(key.current()).inWords()).isEqualTo("disabled (version-disabled)");
         assertThat(keys().availability(key).inWords()).isEqualTo("decrypt-only (version-disabled)");

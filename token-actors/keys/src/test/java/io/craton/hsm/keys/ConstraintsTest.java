@@ -26,6 +26,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
@@ -243,7 +244,9 @@ class ConstraintsTest {
         keys.cancelDeletion(key);
 
         assertViolates(() -> keys.destroy(key, true), KeyRefusal.DELETION_PROTECTED);
-        assertViolates(() -> keys.softDelete(key, WEEK), KeyRefusal.DELETION_PROTECTED);
+        assertViolates(
+                () -> keys.changed(KeyTarget.of(key), new KeyChange.ScheduleDeletion(WEEK.toMillis(), true)),
+                KeyRefusal.DELETION_PROTECTED);
         assertViolates(() -> keys.destroyObjects(List.of(keys.object(key.selected()))), KeyRefusal.DELETION_PROTECTED);
         KeyService destroyer = token.at("n1", "destroyer", "keys=all allow=create,destroy");
         assertRefused(

@@ -18,6 +18,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -79,23 +80,23 @@ class DisabledKeysTest {
                 .build();
         assertThat(keys.token().find(guess)).containsExactly(secret.selected());
 
-        keys.setEnabled(secret, false);
+        keys.states().setHold(secret, KeyHold.APPLICATION, true);
         assertThat(keys.token().find(guess)).isEmpty();
 
-        keys.setEnabled(secret, true);
+        keys.states().setHold(secret, KeyHold.APPLICATION, false);
         assertThat(keys.token().find(guess)).containsExactly(secret.selected());
     }
 
     @Test
     void stopsAllVersionsAndRotationUntilTheKeyIsEnabled() {
-        keys.setEnabled(key, false);
+        keys.states().setHold(key, KeyHold.APPLICATION, true);
 
         assertThat(use.key("k").isDisabled()).isTrue();
         assertRefused(this::decrypt, ProblemKind.KEY_DISABLED, "disabled");
         assertRefused(() -> use.encrypt("k", DATA, DATA), ProblemKind.KEY_DISABLED, "disabled");
         assertRefused(this::rotate, ProblemKind.KEY_DISABLED, "disabled");
 
-        assertThat(keys.setEnabled(key, true).versions())
+        assertThat(keys.states().setHold(key, KeyHold.APPLICATION, false).versions())
                 .extracting(Key.Version::state)
                 .containsExactly(KeyState.DEACTIVATED, KeyState.ACTIVE);
         assertThat(decrypt()).isEqualTo(DATA);
@@ -103,9 +104,11 @@ class DisabledKeysTest {
 
     @Test
     void recoversADeletedKeyWithItsDisabledVersions() {
-        keys.setVersionEnabled(key, false);
-        assertThat(keys.softDelete(key, WEEK).deletion()).isPresent();
-        keys.setEnabled(key, true);
+        keys.states().setHold(key, KeyHold.VERSION, true);
+        assertThat(keys.changed(KeyTarget.of(key), new KeyChange.ScheduleDeletion(WEEK.toMillis(), true))
+                        .deletion())
+                .isPresent();
+        keys.states().setHold(key, KeyHold.APPLICATION, false);
         assertRefused(this::decrypt, ProblemKind.KEY_DELETED, "deletion");
 
         keys.cancelDeletion(key);
@@ -118,7 +121,7 @@ class DisabledKeysTest {
     @Test
     void doesNotLetADisabledVersionEscapeItsSuspensionByARotation() {
         keys.states().set(key, KeyState.SUSPENDED, "Incident");
-        keys.setVersionEnabled(key, false);
+        keys.states().setHold(key, KeyHold.VERSION, true);
 
         assertRefused(this::rotate, ProblemKind.CONFLICT, "suspended");
     }
@@ -127,18 +130,24 @@ class DisabledKeysTest {
     void keepsApplicationsFromLiftingTheHoldOfAnOperator() {
         change(OPERATOR, new KeyChange.SetHold(KeyHold.OPERATOR, true));
 
-        assertRefused(() -> keys.setEnabled(use.key("k"), true), ProblemKind.NOT_ALLOWED, "operator");
+        assertRefused(
+                () -> keys.states().setHold(use.key("k"), KeyHold.APPLICATION, false),
+                ProblemKind.NOT_ALLOWED,
+                "operator");
         assertRefused(() -> keys.states().setHold(key, KeyHold.OPERATOR, false), ProblemKind.NOT_ALLOWED, "right");
         assertRefused(this::decrypt, ProblemKind.KEY_DISABLED, "disabled");
     }
 
     @Test
     void keepsApplicationsFromDestroyingWhatAnOperatorHasDisabled() {
-        keys.softDelete(key, Duration.ZERO);
+        keys.changed(KeyTarget.of(key), new KeyChange.ScheduleDeletion(Duration.ZERO.toMillis(), true));
         change(OPERATOR, new KeyChange.SetHold(KeyHold.OPERATOR, true));
 
         assertRefused(() -> keys.destroy(key, true), ProblemKind.KEY_DISABLED, "operator");
-        assertRefused(() -> keys.softDelete(key, WEEK), ProblemKind.KEY_DISABLED, "operator");
+        assertRefused(
+                () -> keys.changed(KeyTarget.of(key), new KeyChange.ScheduleDeletion(WEEK.toMillis(), true)),
+                ProblemKind.KEY_DISABLED,
+                "operator");
         assertRefused(
                 () -> keys.destroyObjects(List.of(keys.object(key.selected()))), ProblemKind.KEY_DISABLED, "operator");
         assertRefused(
@@ -176,13 +185,17 @@ class DisabledKeysTest {
     void needsTheRightLifecycle() {
         KeyService user = token.at("n1", "user", "keys=all allow=use,create,destroy");
 
-        assertRefused(() -> user.setEnabled(key, false), ProblemKind.NOT_ALLOWED, "lifecycle");
-        assertRefused(() -> user.softDelete(key, WEEK), ProblemKind.NOT_ALLOWED, "lifecycle");
+        assertRefused(
+                () -> user.states().setHold(key, KeyHold.APPLICATION, true), ProblemKind.NOT_ALLOWED, "lifecycle");
+        assertRefused(
+                () -> user.changed(KeyTarget.of(key), new KeyChange.ScheduleDeletion(WEEK.toMillis(), true)),
+                ProblemKind.NOT_ALLOWED,
+                "lifecycle");
     }
 
     @Test
     void neitherReadsNorCopiesNorReplacesADisabledSecret() {
-        Key secret = keys.setEnabled(keys.secrets().create("s", Octets.copyOf(DATA)), false);
+        Key secret = keys.states().setHold(keys.secrets().create("s", Octets.copyOf(DATA)), KeyHold.APPLICATION, true);
 
         assertRefused(() -> keys.secrets().read(secret.current()), ProblemKind.KEY_DISABLED, "disabled");
         assertRefused(
@@ -196,7 +209,11 @@ class DisabledKeysTest {
                 ProblemKind.CONFLICT,
                 "ACTION_PROHIBITED");
 
-        assertThat(keys.secrets().read(keys.setEnabled(secret, true).current())).isEqualTo(Octets.copyOf(DATA));
+        assertThat(keys.secrets()
+                        .read(keys.states()
+                                .setHold(secret, KeyHold.APPLICATION, false)
+                                .current()))
+                .isEqualTo(Octets.copyOf(DATA));
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.craton.hsm.kms.contract;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.tls.PemText;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsResponse;
@@ -55,7 +57,7 @@ record AwsProtocol(AwsClient client) implements ProtocolClient {
         if (!reply.body().contains("asymmetric")) {
             return answer(reply, "KeyId");
         }
-        client.fixture().loggedInOperator().namedKeys().rotate(client.stored(name));
+        client.fixture().loggedInOperator().rotation().rotate(KeyTarget.of(client.stored(name)), VersionOptions.NEXT);
         return describe(name);
     }
 

@@ -7,6 +7,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
@@ -55,7 +56,7 @@ class OperationStreamsTest {
     @Test
     void endsAStreamWhenItsKeyIsDisabled() {
         Octets id = begin();
-        keys.setEnabled(part.key(), false);
+        keys.states().setHold(part.key(), KeyHold.APPLICATION, true);
 
         assertThatThrownBy(() -> next(id)).isInstanceOf(Refusal.class);
     }

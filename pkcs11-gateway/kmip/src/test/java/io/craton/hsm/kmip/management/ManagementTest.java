@@ -14,6 +14,8 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyHold;
@@ -162,7 +164,8 @@ class ManagementTest {
         set(second, Tag.ROTATE_AUTOMATIC.of(false));
         assertThat(stored().schedule()).isEmpty();
 
-        keys.namedKeys().scheduleFromNow(stored(), Duration.ofDays(30));
+        keys.rotation()
+                .schedule(stored(), Duration.ofDays(30), Duration.ofDays(30), RotationSchedule.LONGEST_OVERLAP, false);
         assertThat(client.attributesOf(second).items()).contains(monthly);
         set(second, Tag.COMMENT.of("leaves the schedule alone"));
         assertThat(NamedKeys.periodOf(stored())).hasDays(30);
@@ -247,7 +250,7 @@ class ManagementTest {
 
         assertThatThrownBy(() -> rotator.rotation()
                         .rotate(
-                                stored(),
+                                KeyTarget.of(stored()),
                                 new VersionOptions(stored().current().number(), 0, Staging.NEVER),
                                 stricter,
                                 Attributes.NONE))
@@ -266,7 +269,7 @@ class ManagementTest {
             Attributes weaker = Attributes.builder().put(flag, true).build();
             assertThatThrownBy(() -> keys.rotation()
                             .rotate(
-                                    stored(),
+                                    KeyTarget.of(stored()),
                                     new VersionOptions(stored().current().number(), 0, Staging.NEVER),
                                     weaker,
                                     Attributes.NONE))

@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
@@ -130,11 +132,14 @@ class AwsKeysTest {
     @Test
     void leavesADeletionOfKeyVaultAlone() {
         String key = client.create();
-        fixture.keys().softDeleteUntilPurged(client.stored(key), Duration.ofDays(90));
+        fixture.keys()
+                .changed(
+                        KeyTarget.of(client.stored(key)),
+                        new KeyChange.ScheduleDeletion(Duration.ofDays(90).toMillis(), true, true));
 
         client.on(key, "CancelKeyDeletion").fails("KMSInvalidState", "another interface");
 
-        fixture.keys().recover(client.stored(key));
+        fixture.keys().changed(KeyTarget.of(client.stored(key)), new KeyChange.CancelDeletion(true));
         assertThat(client.state(key)).isEqualTo("Enabled");
     }
 

@@ -13,6 +13,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.VersionOptions;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsFixture;
@@ -253,7 +254,7 @@ class AzureKeysTest {
         client.send("PATCH " + first, "{'attributes':{'enabled':true}}").id();
         sign(first).id();
 
-        fixture.keys().setEnabled(stored("a"), false);
+        fixture.keys().states().setHold(stored("a"), KeyHold.APPLICATION, true);
         client.send("PATCH " + first, "{'attributes':{'enabled':true}}").isError(403, "another interface");
         sign(first).isError(403, "KeyDisabled");
     }

@@ -23,6 +23,9 @@ import io.craton.hsm.core.aws.AwsMaterial;
 import io.craton.hsm.core.aws.AwsRequirement;
 import io.craton.hsm.core.aws.AwsStagedMaterial;
 import io.craton.hsm.core.aws.SameMaterial;
+import io.craton.hsm.core.azure.ItemCondition;
+import io.craton.hsm.core.azure.ItemRefusal;
+import io.craton.hsm.core.azure.VersionUpdate;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.device.Arrangement;
 import io.craton.hsm.core.device.DeviceBinding;
@@ -274,6 +277,10 @@ class TravellingMessagesTest {
                 new KeyChange.AllocateUses(LimitedOperation.PROTECT_BYTES, 16),
                 new KeyChange.UseCopy(Operation.WRAP, Mechanism.AES_KEY_WRAP, 16),
                 new KeyChange.Purge(),
+                new KeyChange.DestroyObject(),
+                new KeyChange.MarkFetched(),
+                new KeyChange.ByRule(new VersionUpdate(
+                        Optional.of(1L), Optional.empty(), List.of(new KeyEdit.ContentType("e")), Optional.of(true))),
                 new KeyChange.OfOlderVersions(3, new KeyChange.Destroy(false)),
                 new KeyChange.RequireAbsent(KeyTarget.of(
                         KeySelector.name("web"),
@@ -331,6 +338,28 @@ class TravellingMessagesTest {
         commands.forEach(command -> assertTravels(new TokenMessage.ChangeKey(command, replyTo)));
         assertThat(classesOf(changes)).isEqualTo(Cases.of(KeyChange.class));
         assertThat(classesOf(commands)).isEqualTo(Cases.of(KeyCommand.class));
+    }
+
+    @Test
+    void carriesTheConditionsAndReasonsOfKeyVault() {
+        KeyTarget target = KeyTarget.of(
+                        KeySelector.name("web"),
+                        ItemCondition.Is.LIVE,
+                        new ItemCondition.KnownType(),
+                        new ItemCondition.Fingerprint(BLOB),
+                        new ItemCondition.OnlyImports(ATTRIBUTES),
+                        new ItemCondition.TakesVersion(KeyType.EC, List.of(Operation.SIGN)),
+                        ItemCondition.AsSeen.of(KEY.current()))
+                .inVersion(2);
+        List<ItemRefusal> reasons = List.of(
+                ItemRefusal.Plain.DISABLED_ELSEWHERE,
+                new ItemRefusal.UnknownType("Ed25519"),
+                new ItemRefusal.OtherType("AES 256"),
+                new ItemRefusal.OtherOperations(List.of(Operation.SIGN)));
+
+        assertTravels(
+                new TokenMessage.ChangeKey(new KeyCommand.Apply(REQUESTER, target, new KeyChange.Purge()), replyTo));
+        reasons.forEach(it -> assertTravels(new TokenReply.Refusal(it.fault(), Optional.of(it))));
     }
 
     @Test

@@ -50,12 +50,8 @@ public final class KeyRotation {
                 access.send(new KeyRequest.Rotate(token.session(), key, keepingUsers(options), ofKey, ofPublicKey)));
     }
 
-    public Key rotate(Key key, VersionOptions options, Attributes ofKey, Attributes ofPublicKey) {
-        return rotate(KeyTarget.of(key), options, ofKey, ofPublicKey);
-    }
-
     /** The options for the version after the selected one. */
-    public VersionOptions nextVersion(Key key, Duration overlap, Staging staging) {
+    private VersionOptions nextVersion(Key key, Duration overlap, Staging staging) {
         return new VersionOptions(key.selectedVersion().number(), overlap.toMillis(), staging);
     }
 

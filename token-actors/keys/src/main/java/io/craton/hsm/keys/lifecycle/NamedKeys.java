@@ -12,7 +12,6 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
-import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -21,8 +20,6 @@ import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.RotationSchedule;
-import io.craton.hsm.core.key.Staging;
-import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
@@ -41,7 +38,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
 /**
  * Creates keys that applications manage by name, as in Vault, AWS and Azure. Methods block, and throw a {@link Refusal}.
@@ -61,11 +57,6 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
     public static Duration periodOf(Key key) {
         return Duration.ofMillis(
                 key.schedule().map(RotationSchedule::everyMillis).orElse(0L));
-    }
-
-    /** How long a replaced version stays active: as long as possible, unless an operator has scheduled less. */
-    static Duration overlapOf(Key key) {
-        return key.overlapOr(RotationSchedule.LONGEST_OVERLAP);
     }
 
     /** The whole key with this name. Secrets, certificates and the labels of single versions do not count. */
@@ -176,67 +167,6 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
                 throw refusal;
             }
         }
-    }
-
-    /** The token checks the right again. This check only keeps a key from being created in part. */
-    public void require(Right right, String name, KeySpec spec, String purpose) {
-        ObjectClass main = spec.type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY;
-        Attributes key = spec.template(name, KeyProperties.DEFAULT, main).toBuilder()
-                .put(main)
-                .put(spec.type())
-                .build();
-        if (!keys.token().permits(right, key)) {
-            throw TokenRefusals.notGranted(Fault.ACTION_PROHIBITED, purpose, right.text());
-        }
-    }
-
-    /**
-     * Edits a key and its schedule in one change.
-     *
-     * @param period zero for no schedule
-     */
-    public Key change(Key key, List<KeyEdit> edits, Duration period) {
-        Stream<KeyEdit> schedule =
-                period.equals(periodOf(key)) ? Stream.empty() : Stream.of(new KeyEdit.RotationPeriod(period));
-        return keys.edit(key, Stream.concat(edits.stream(), schedule).toList());
-    }
-
-    /** Gives a key without a schedule one whose first rotation is a whole period away, however old the key is. */
-    public Key scheduleFromNow(Key key, Duration period) {
-        return rotation.schedule(key.selecting(key.current()), period, period, overlapOf(key), false);
-    }
-
-    /** Generates the next version, and makes it current. */
-    public Key rotate(Key key) {
-        return rotate(key, List.of(), Attributes.NONE);
-    }
-
-    /** See {@link VersionOptions} for the edits and the size. */
-    public Key rotate(Key key, List<KeyEdit> edits, Attributes size) {
-        return rotation.rotate(KeyTarget.of(key), after(key).with(edits, size));
-    }
-
-    private static VersionOptions after(Key key) {
-        return VersionOptions.NEXT.after(key.current().number());
-    }
-
-    /** As {@link #rotate}, but the new version waits for {@link #complete}, so that it can get its certificate first. */
-    public Key stage(Key key, List<KeyEdit> edits, Attributes size) {
-        return rotation.rotate(
-                KeyTarget.of(key), after(key).staging(Staging.PENDING).with(edits, size));
-    }
-
-    /** Makes the staged version current, unless {@link #rotate} would refuse that version. */
-    public Key complete(Key key) {
-        return rotation.promote(KeyTarget.of(key));
-    }
-
-    /** As {@link #rotate}, with a value that the caller gives and closes. */
-    public Key addVersion(Key key, SuppliedKey material, List<KeyEdit> edits) {
-        return rotation.addVersion(
-                KeyTarget.of(key).provided(KeyOrigin.IMPORTED),
-                VersionOptions.NEXT.with(edits, Attributes.NONE),
-                material);
     }
 
     /** Stores a key that has only this public key, so that it verifies and encrypts. It gets no further versions. */

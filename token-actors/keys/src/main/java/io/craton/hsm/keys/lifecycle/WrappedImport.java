@@ -9,12 +9,10 @@ import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyCreation;
-import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.NameRules;
-import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -24,7 +22,6 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.use.KeyEstablishment;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -93,25 +90,6 @@ public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey)
                         .token()
                         .createKey(
                                 key.name(), creation, session -> key.unwrapped(session, use, wrapped.value(), kind)));
-    }
-
-    /** Adds the version after the current one, unless that has the same public key. */
-    public Key addVersion(Key key, Wrapped wrapped) {
-        return addVersion(key, wrapped, Staging.REFUSE, List.of());
-    }
-
-    /** @param edits of the new version */
-    public Key addVersion(Key key, Wrapped wrapped, Staging staging, List<KeyEdit> edits) {
-        return addVersion(KeyTarget.of(key), after(key, edits).staging(staging), wrapped);
-    }
-
-    /** With a chosen size, and only for a key whose current version was imported. */
-    public Key addVersion(Key key, String kind, Wrapped wrapped, List<KeyEdit> edits) {
-        return addVersion(KeyTarget.of(key).provided(KeyOrigin.IMPORTED), after(key, edits), kind, wrapped);
-    }
-
-    private static VersionOptions after(Key key, List<KeyEdit> edits) {
-        return VersionOptions.NEXT.after(key.current().number()).with(edits, Attributes.NONE);
     }
 
     /** As {@link KeyRotation#addVersion}. The value must have the size of the current version. */

@@ -17,6 +17,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -185,8 +186,9 @@ class CachedNamesTest {
         Optional<Long> none = Optional.empty();
         LimitChange limit = new LimitChange.SetLimits(LimitedOperation.SIGN, Optional.of(9L), none, none, none);
 
-        assertSeenAtOnce(WEB, () -> owner().setEnabled(web, false), Key::isDisabled);
-        assertSeenAtOnce(WEB, () -> owner().setEnabled(web, true), key -> !key.isDisabled());
+        assertSeenAtOnce(WEB, () -> owner().states().setHold(web, KeyHold.APPLICATION, true), Key::isDisabled);
+        assertSeenAtOnce(
+                WEB, () -> owner().states().setHold(web, KeyHold.APPLICATION, false), key -> !key.isDisabled());
         assertSeenAtOnce(
                 WEB,
                 () -> owner().edit(web, List.of(new KeyEdit.Description("front"))),
@@ -298,7 +300,7 @@ class CachedNamesTest {
 
         cluster.consensus().lead("n3");
 
-        assertSeenAtOnce(WEB, () -> owner().setEnabled(web, false), Key::isDisabled);
+        assertSeenAtOnce(WEB, () -> owner().states().setHold(web, KeyHold.APPLICATION, true), Key::isDisabled);
     }
 
     @Test

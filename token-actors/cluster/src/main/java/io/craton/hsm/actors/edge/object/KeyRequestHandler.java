@@ -51,7 +51,6 @@ public final class KeyRequestHandler {
 
     private final TokenClient tokens;
     private final SessionRegistry registry;
-    private final SessionService sessions;
     private final KeyCommandSender commands;
     private final ObjectFactory factory;
     private final ObjectPlacement placement;
@@ -69,7 +68,6 @@ public final class KeyRequestHandler {
             UnwrappedKeys unwrapped) {
         this.tokens = tokens;
         this.registry = registry;
-        this.sessions = sessions;
         this.commands = new KeyCommandSender(tokens, sessions);
         this.factory = factory;
         this.placement = placement;
