@@ -250,7 +250,7 @@ public final class KeyService {
 
     /** @throws Refusal NAME_TAKEN if another key has the name or the ID */
     public Key generate(String name, KeySpec spec, KeyProperties properties) {
-        return new KeyCreator(access).generate(spelling(name), spec, properties);
+        return generate(name, spec, properties, List.of());
     }
 
     /**
@@ -259,17 +259,19 @@ public final class KeyService {
      * @throws Refusal NAME_TAKEN if another key has the name or the ID
      */
     public Key importKey(String name, SuppliedKey material, KeyProperties properties) {
-        return new KeyCreator(access).importKey(spelling(name), material, properties, 1);
+        return new KeyCreator(token).importKey(spelling(name), material, properties, 1);
     }
 
     /** As {@link #generate(String, KeySpec, KeyProperties)}, with changes of the new key in the same commit. */
     public Key generate(String name, KeySpec spec, KeyProperties properties, List<KeyChange> then) {
-        return new KeyCreator(access).generate(spelling(name), spec, properties, then);
+        return new KeyCreator(token)
+                .generate(
+                        spelling(name), spec, properties, properties.creation().followedBy(then));
     }
 
     /** The same for an imported key. */
     public Key importKey(String name, SuppliedKey material, KeyProperties properties, List<KeyChange> then) {
-        return new KeyCreator(access)
+        return new KeyCreator(token)
                 .importKey(
                         spelling(name),
                         material,

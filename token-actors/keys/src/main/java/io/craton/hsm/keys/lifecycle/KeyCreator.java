@@ -2,7 +2,6 @@ package io.craton.hsm.keys.lifecycle;
 
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
@@ -11,20 +10,14 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
-import io.craton.hsm.keys.token.TokenKeyAccess;
 import java.util.List;
 import java.util.function.Function;
 
 /** Generates or imports the first version of a key. The token refuses a name or ID that another key has. */
-public record KeyCreator(TokenKeyAccess access) {
+public record KeyCreator(TokenAccess token) {
 
-    public Key generate(String name, KeySpec spec, KeyProperties properties) {
-        return generate(name, spec, properties, properties.creation(), access.token()::explained);
-    }
-
-    /** @param then changes of the new key that are made together with it */
-    public Key generate(String name, KeySpec spec, KeyProperties properties, List<KeyChange> then) {
-        return generate(name, spec, properties, properties.creation().followedBy(then), access.token()::explained);
+    public Key generate(String name, KeySpec spec, KeyProperties properties, KeyCreation creation) {
+        return generate(name, spec, properties, creation, token::explained);
     }
 
     Key generate(
@@ -34,7 +27,6 @@ public record KeyCreator(TokenKeyAccess access) {
             KeyCreation creation,
             TokenAccess.Explanation explanation) {
         NameRules.check(name);
-        TokenAccess token = access.token();
         Function<ObjectClass, Template> part = it -> Template.of(spec.template(name, properties, it));
         return spec.type().isSecret()
                 ? token.createKey(
@@ -61,7 +53,6 @@ public record KeyCreator(TokenKeyAccess access) {
 
     public Key importKey(String name, SuppliedKey material, KeyProperties properties, KeyCreation creation) {
         NameRules.check(name);
-        TokenAccess token = access.token();
         List<Template> parts = material.parts(token, it -> properties.attributes(name, it, material.type()));
         return new ObjectCreator(token).createKey(name, creation, parts);
     }

@@ -71,12 +71,6 @@ public final class KeyStateChanges {
                 .orElse(0);
     }
 
-    /** As {@link #set}, but leaves the other parts of the version alone, and ends no suspension. */
-    public void setOfPart(Key key, KeyState to, String reason) {
-        checkChange(to, reason);
-        send(key, new KeyChange.SetState(to, reason, 0, true, false));
-    }
-
     private void checkChange(KeyState to, String reason) {
         checkReason(reason);
         if (to == KeyState.ACTIVE && !keys.time().isAgreed()) {

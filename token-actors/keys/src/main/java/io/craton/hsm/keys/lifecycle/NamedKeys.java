@@ -80,7 +80,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
         KeyCreation creation = scheduled(properties, period).creation().followedBy(then);
         AtomicReference<Optional<Key>> holder = new AtomicReference<>(Optional.empty());
         try {
-            return new KeyCreator(keys).generate(name, spec, properties, creation, (refused, call) -> {
+            return new KeyCreator(keys.token()).generate(name, spec, properties, creation, (refused, call) -> {
                 holder.set(call.names().change().flatMap(KeyChangeResult::key).filter(KindOfKey.KEY::includes));
                 return keys.token().explained(refused, call);
             });

@@ -8,7 +8,6 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
 import io.craton.hsm.core.hsm.FoundObjects;
-import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
@@ -38,6 +37,7 @@ import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.keys.exchange.ReadableKey;
+import io.craton.hsm.keys.lifecycle.KeyCreator;
 import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import io.craton.hsm.keys.managed.ManagedObject.Source;
 import io.craton.hsm.keys.secret.SecretVersion;
@@ -235,22 +235,7 @@ public record ManagedObjects(KeyService keys) {
 
     /** As {@link KeyService#generate}, with a creation that has conditions. */
     public Key generate(String label, KeySpec spec, KeyProperties properties, KeyCreation creation) {
-        NameRules.check(label);
-        Function<ObjectClass, Template> part = it -> Template.of(spec.template(label, properties, it));
-        return spec.type().isSecret()
-                ? token().createKey(
-                                label,
-                                creation,
-                                session -> new HsmRequest.GenerateKey(
-                                        session, spec.mechanism(), part.apply(ObjectClass.SECRET_KEY)))
-                : token().createKey(
-                                label,
-                                creation,
-                                session -> new HsmRequest.GenerateKeyPair(
-                                        session,
-                                        spec.mechanism(),
-                                        part.apply(ObjectClass.PUBLIC_KEY),
-                                        part.apply(ObjectClass.PRIVATE_KEY)));
+        return new KeyCreator(token()).generate(label, spec, properties, creation);
     }
 
     /**

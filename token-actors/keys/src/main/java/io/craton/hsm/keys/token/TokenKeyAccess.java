@@ -253,10 +253,6 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
         return edits.isEmpty() ? key : change(key.selected(), new KeyChange.Edit(edits, false));
     }
 
-    public Key editVersion(Key key, List<KeyEdit> edits) {
-        return edits.isEmpty() ? key : change(key.selected(), new KeyChange.Edit(edits, true));
-    }
-
     public List<ObjectHandle> destroy(Key key, boolean allVersions) {
         return send(key.selected(), new KeyChange.Destroy(allVersions)).objects();
     }

@@ -85,7 +85,7 @@ final class KeyResource {
         boolean isExtractable = KeyCall.isSet(request.extractable());
         KeyLimits limits = LimitNotation.parse(Objects.requireNonNullElse(request.limits(), ""));
         Optional<KeyChange.SetSchedule> schedule =
-                Optional.ofNullable(request.rotation()).map(it -> RotationResource.schedule(it, Duration.ofDays(7)));
+                Optional.ofNullable(request.rotation()).map(it -> RotationResource.schedule(it, Key.DEFAULT_OVERLAP));
         KeyProperties properties = properties(request)
                 .followedBy(Stream.concat(limiting(request.label(), limits), schedule.stream())
                         .toList())
