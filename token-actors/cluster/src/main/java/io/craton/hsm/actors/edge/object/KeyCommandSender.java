@@ -101,15 +101,14 @@ public record KeyCommandSender(TokenClient tokens, SessionService sessions) {
                 Outcome.refused(Fault.ACTION_PROHIBITED, new MissingRight(Denial.LIFECYCLE_NOT_GRANTED, Right.DESTROY));
             case ObjectRefusal.CHANGE_NOT_GRANTED ->
                 Outcome.refused(Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
-            case KeyRefusal.NOT_GRANTED ->
-                Outcome.refused(
+            case KeyRefusal.NOT_GRANTED -> {
+                Reason ofCommand = command instanceof KeyCommand.ReplaceCertificates
+                        ? Denial.CHANGE_NOT_GRANTED
+                        : Denial.LIFECYCLE_NOT_GRANTED;
+                yield Outcome.refused(
                         Fault.ACTION_PROHIBITED,
-                        report.refused()
-                                .map(it -> denialOf(it.change()))
-                                .orElse(
-                                        command instanceof KeyCommand.ReplaceCertificates
-                                                ? Denial.CHANGE_NOT_GRANTED
-                                                : Denial.LIFECYCLE_NOT_GRANTED));
+                        report.refused().map(it -> denialOf(it.change())).orElse(ofCommand));
+            }
             case null, default -> refused;
         };
     }

@@ -211,10 +211,11 @@ public final class KeyRequestHandler {
         long asked = System.nanoTime();
         // A reply without a leadership check is valid only if this node's lease covers it.
         return tokens.ask(call, scope.slot(), to -> new TokenMessage.LookUp(by, question, to))
-                .flatMap(reply ->
-                        reply instanceof TokenReply.LookedUp it && !token.storeIfLeased(call, question, it, asked)
-                                ? ask(call, scope, question)
-                                : Outcome.done(reply.answer()));
+                .flatMap(reply -> {
+                    boolean isUncovered =
+                            reply instanceof TokenReply.LookedUp it && !token.storeIfLeased(call, question, it, asked);
+                    return isUncovered ? ask(call, scope, question) : Outcome.done(reply.answer());
+                });
     }
 
     private Outcome<ObjectPage> objects(Call call, KeyScope scope, ObjectQuery query) {
@@ -249,11 +250,9 @@ public final class KeyRequestHandler {
                 .orElse(shared);
         boolean isOptional = Denial.of(object).isPresent() && !(request.change() instanceof SecretChange.Write);
         Outcome<KeyChangeResult> changed = (isOptional ? Outcome.done(List.<NewObject>of()) : object)
-                .flatMap(objects -> commands.send(
-                        call,
-                        scope,
-                        new KeyCommand.ChangeSecret(
-                                requester(call, scope), request.target(), request.change(), objects)));
+                .map(objects -> new KeyCommand.ChangeSecret(
+                        requester(call, scope), request.target(), request.change(), objects))
+                .flatMap(command -> commands.send(call, scope, command));
         boolean lackedObject = Denial.of(changed).equals(Optional.of(Denial.CREATE_NOT_GRANTED));
         return isOptional && lackedObject ? object.asRefusal() : changed;
     }

@@ -458,17 +458,14 @@ public final class ObjectFactory {
             if (companions.isEmpty()) {
                 return placement.place(call, session, List.of(main), creation).map(List::getFirst);
             }
-            return withDrafts(
-                            call,
-                            session,
-                            companions.stream().map(Template::of).toList(),
-                            others -> placement.place(
-                                    call,
-                                    session,
-                                    Stream.concat(Stream.of(main), others.stream())
-                                            .toList(),
-                                    creation.map(it -> it.withCompanions(List.of()))))
-                    .map(List::getFirst);
+            List<Template> templates = companions.stream().map(Template::of).toList();
+            Optional<KeyCreation> plain = creation.map(it -> it.withCompanions(List.of()));
+            Outcome<List<ObjectHandle>> placed = withDrafts(call, session, templates, others -> {
+                List<Draft> all =
+                        Stream.concat(Stream.of(main), others.stream()).toList();
+                return placement.place(call, session, all, plain);
+            });
+            return placed.map(List::getFirst);
         }
     }
 }

@@ -50,12 +50,12 @@ record VersionFactory(
 
     Outcome<KeyChangeResult> generate(Call call, KeyRequest.Rotate request) {
         KeyScope scope = request.scope();
+        Attributes size = request.options().size();
         return add(
                 call,
                 new Order(scope, request.target(), Optional.of(request.options()), false, false),
                 planned -> adjusted(call, request, planned.plan().orElseThrow())
-                        .flatMap(plan -> successors.generate(
-                                call, scope, plan, request.options().size())));
+                        .flatMap(plan -> successors.generate(call, scope, plan, size)));
     }
 
     Outcome<KeyChangeResult> generate(Call call, KeyRequest.RotateIfDue request) {
@@ -80,19 +80,21 @@ record VersionFactory(
         return add(
                 call,
                 new Order(request.scope(), after.target(), Optional.of(after.options()), true, false),
-                planned -> planOf(planned).flatMap(plan -> {
-                    KeyRequest.Unwrap completed = new KeyRequest.Unwrap(
-                            request.session(),
-                            request.use(),
-                            request.wrapped(),
-                            Successor.withoutSize(plan.key()),
-                            Successor.withoutSize(plan.publicKey()),
-                            after.keepsSize()
-                                    ? KeySpec.describe(planned.current().main().attributes())
-                                    : request.kind(),
-                            Optional.empty());
-                    return unwrapped.withDrafts(call, completed, drafts -> sealed(request.scope(), drafts));
-                }));
+                planned -> unwrap(call, request, after.keepsSize(), planned));
+    }
+
+    private Outcome<List<NewObject>> unwrap(Call call, KeyRequest.Unwrap request, boolean keepsSize, Planned planned) {
+        return planOf(planned).flatMap(plan -> {
+            KeyRequest.Unwrap completed = new KeyRequest.Unwrap(
+                    request.session(),
+                    request.use(),
+                    request.wrapped(),
+                    Successor.withoutSize(plan.key()),
+                    Successor.withoutSize(plan.publicKey()),
+                    keepsSize ? KeySpec.describe(planned.current().main().attributes()) : request.kind(),
+                    Optional.empty());
+            return unwrapped.withDrafts(call, completed, drafts -> sealed(request.scope(), drafts));
+        });
     }
 
     private Outcome<KeyChangeResult> add(Call call, Order order, Function<Planned, Outcome<List<NewObject>>> make) {
@@ -167,13 +169,7 @@ record VersionFactory(
         }
         return planOf(planned).flatMap(plan -> {
             List<Template> templates = given.stream()
-                    .map(it -> it.keyMaterial().isEmpty()
-                            ? it
-                            : Template.of(
-                                    inherited(plan.key())
-                                            .putAll(it.attributes())
-                                            .build(),
-                                    it.keyMaterial()))
+                    .map(it -> it.keyMaterial().isEmpty() ? it : inheriting(it, plan))
                     .toList();
             return factory.withDrafts(
                     call,
@@ -181,6 +177,10 @@ record VersionFactory(
                     templates,
                     drafts -> withPublicKeys(call, request, plan, List.of(), drafts));
         });
+    }
+
+    private static Template inheriting(Template given, Successor plan) {
+        return Template.of(inherited(plan.key()).putAll(given.attributes()).build(), given.keyMaterial());
     }
 
     /** Seals the drafts, with its public key after each private key. */
