@@ -1,7 +1,7 @@
 package io.craton.hsm.auth.approval;
 
 import io.craton.hsm.core.access.UseId;
-import io.craton.hsm.core.hsm.ClientRequest;
+import io.craton.hsm.core.repeat.RequestLedger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,7 +17,7 @@ public record RecentUses(List<Use> all) {
     /** @param id of the latest attempt, with its input */
     public record Use(UseId id, long atMillis) {
         boolean isRecent(long nowMillis) {
-            return nowMillis - atMillis <= ClientRequest.REMEMBERED.toMillis();
+            return nowMillis - atMillis <= RequestLedger.REMEMBERED.toMillis();
         }
     }
 

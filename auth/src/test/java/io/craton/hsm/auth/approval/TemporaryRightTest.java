@@ -15,7 +15,7 @@ import io.craton.hsm.auth.approval.ApprovalCommand.Fault;
 import io.craton.hsm.core.access.AccessRequest;
 import io.craton.hsm.core.access.AccessTerms;
 import io.craton.hsm.core.access.UseId;
-import io.craton.hsm.core.hsm.ClientRequest;
+import io.craton.hsm.core.repeat.RequestLedger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -110,7 +110,7 @@ final class TemporaryRightTest {
     @Test
     void repetitionsEndTenMinutesAfterTheUseOrWithARevocation() {
         String id = right(T0);
-        long end = T0 + ClientRequest.REMEMBERED.toMillis();
+        long end = T0 + RequestLedger.REMEMBERED.toMillis();
         assertThat(isAllowed(id, T0, ApprovalSamples.use(1, 1, 0))).isTrue();
 
         assertThat(isAllowed(id, end, ApprovalSamples.use(1, 1, 1))).isTrue();

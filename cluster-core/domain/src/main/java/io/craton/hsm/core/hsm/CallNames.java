@@ -1,12 +1,12 @@
 package io.craton.hsm.core.hsm;
 
 import io.craton.hsm.core.audit.AuditAction;
-import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.object.ObjectName;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * has these objects at hand anyway, so knowing their names costs no request. Only one thread at a time may add names.
  */
 public final class CallNames {
-    /** More than any request names, except a derivation from many keys. Further objects stay without a name. */
-    public static final int MAX_OBJECTS = 16;
-
     /** What the answers to a read of attributes do not show. */
     public enum ValueAccess {
         OTHER,
@@ -54,7 +51,7 @@ public final class CallNames {
     public void note(ObjectHandle handle, ObjectName name) {
         Named before = latest;
         int count = before == null ? 0 : before.count();
-        if (count < MAX_OBJECTS && of(handle).isEmpty()) {
+        if (count < ObjectName.MAX_PER_REQUEST && of(handle).isEmpty()) {
             latest = new Named(handle, name, count + 1, before);
         }
     }

@@ -2,9 +2,7 @@ package io.craton.hsm.core.hsm;
 
 import io.craton.hsm.core.FieldDigest;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.Caller;
-import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +13,6 @@ import org.jspecify.annotations.Nullable;
  * computed for a request that changes nothing. Not thread-safe.
  */
 public final class ClientRequest {
-    /** How long a repetition is recognised. The SDKs of AWS and Azure give up sooner. */
-    public static final Duration REMEMBERED = Duration.ofMinutes(10);
-
     private final String id;
     private final boolean isReusable;
     private final Consumer<FieldDigest> fields;
@@ -49,12 +44,7 @@ public final class ClientRequest {
 
     /** The service for this attempt, which adds it to every call. */
     public HsmService through(HsmService hsm) {
-        return new ForwardingHsm(hsm) {
-            @Override
-            public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
-                return next.ask(call.partOf(ClientRequest.this), request);
-            }
-        };
+        return ClientRequestHsm.inFrontOf(hsm, this);
     }
 
     /** Differs between callers, also between two applications that had the same name at different times. */

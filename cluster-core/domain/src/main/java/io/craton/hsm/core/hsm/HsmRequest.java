@@ -14,6 +14,7 @@ import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectName;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.session.PresentedReceipts;
@@ -170,7 +171,7 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
     record CreateObjects(SessionHandle session, List<Template> templates, Optional<KeyCreation> creation)
             implements HsmRequest<List<ObjectHandle>>, Creating<List<ObjectHandle>> {
         /** The audit record names every object. */
-        public static final int MAX_OBJECTS = CallNames.MAX_OBJECTS;
+        public static final int MAX_OBJECTS = ObjectName.MAX_PER_REQUEST;
 
         public CreateObjects(SessionHandle session, List<Template> templates) {
             this(session, templates, Optional.empty());

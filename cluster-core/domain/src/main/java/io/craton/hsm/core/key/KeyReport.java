@@ -1,9 +1,9 @@
 package io.craton.hsm.core.key;
 
-import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.object.ObjectName;
 import java.util.List;
 import java.util.Optional;
 

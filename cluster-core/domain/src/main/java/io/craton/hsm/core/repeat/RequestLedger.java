@@ -5,6 +5,7 @@ import io.craton.hsm.core.catalog.Salt;
 import io.craton.hsm.core.catalog.TokenTable;
 import io.craton.hsm.core.table.Table;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ public record RequestLedger(
         Table<TimedId, Octets> callers,
         Table<Octets, Integer> counts,
         long oldestMillis) {
+    /** How long a repetition is recognised. The SDKs of AWS and Azure give up sooner. */
+    public static final Duration REMEMBERED = Duration.ofMinutes(10);
+
     /** More than 800 changes a second for ten minutes, in about 100 MB of disk. */
     public static final int MAX_PER_CALLER = 500_000;
 

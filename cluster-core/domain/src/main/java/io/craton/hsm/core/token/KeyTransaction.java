@@ -1,9 +1,7 @@
 package io.craton.hsm.core.token;
 
-import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.hsm.CallNames;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
@@ -16,6 +14,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.ObjectRefusal;
 import io.craton.hsm.core.key.VersionOptions;
+import io.craton.hsm.core.object.ObjectName;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.repeat.ClientChange;
 import io.craton.hsm.core.repeat.RememberedRequest;
@@ -408,7 +407,7 @@ final class KeyTransaction {
     }
 
     private void name(TokenKeys now, ObjectHandle object) {
-        if (names.size() < CallNames.MAX_OBJECTS && !names.containsKey(object)) {
+        if (names.size() < ObjectName.MAX_PER_REQUEST && !names.containsKey(object)) {
             now.part(object)
                     .ifPresent(it -> names.put(object, new KeyReport.Name(object, ObjectName.of(it.attributes()))));
         }

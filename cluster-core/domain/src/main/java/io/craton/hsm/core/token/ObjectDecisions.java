@@ -4,7 +4,6 @@ import io.craton.hsm.core.access.ChangeRights;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.key.KeyChange;
@@ -119,9 +118,9 @@ public record ObjectDecisions(TokenKeys keys, long nowMillis) {
         List<ObjectHandle> newer = candidates(name, name.searchedTo())
                 .limit(KeyChange.RequireUnused.MAX_COMPARED + 1)
                 .toList();
-        Stream<ObjectHandle> older = name.searchedTo().equals(FoundObjects.START)
+        Stream<ObjectHandle> older = name.searchedTo().equals(TokenKeys.START)
                 ? Stream.empty()
-                : candidates(name, FoundObjects.START).limit(KeyChange.RequireUnused.MAX_COMPARED);
+                : candidates(name, TokenKeys.START).limit(KeyChange.RequireUnused.MAX_COMPARED);
         boolean isKnown = newer.size() <= KeyChange.RequireUnused.MAX_COMPARED
                 && Stream.concat(newer.stream(), older)
                         .filter(it -> it.value() >>> 1 <= newestBefore && access.sees(it))

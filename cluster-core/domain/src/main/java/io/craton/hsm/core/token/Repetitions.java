@@ -3,7 +3,6 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.catalog.Salt;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.hsm.ClientRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyClock;
@@ -82,7 +81,7 @@ record Repetitions(KeyAccess access, ClientChange change, KeyClock clock) {
 
     /** Nothing expires by a clock that may be wrong. */
     private long keptFromMillis() {
-        return clock.isAgreed() ? Math.max(0, clock.millis() - ClientRequest.REMEMBERED.toMillis()) : 0;
+        return clock.isAgreed() ? Math.max(0, clock.millis() - RequestLedger.REMEMBERED.toMillis()) : 0;
     }
 
     private RequestLedger ledger() {

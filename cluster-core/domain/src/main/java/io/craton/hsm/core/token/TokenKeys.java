@@ -50,7 +50,7 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
     /** With more parts of staged and previous versions, a search for them follows its own term instead. */
     private static final int MAX_OTHERS = 16_384;
 
-    private static final ObjectHandle START = new ObjectHandle(0);
+    static final ObjectHandle START = new ObjectHandle(0);
 
     /** A step of a command must find the objects that the earlier steps have stored. */
     public TokenKeys {

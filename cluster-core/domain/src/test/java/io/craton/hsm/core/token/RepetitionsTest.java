@@ -8,7 +8,6 @@ import io.craton.hsm.core.catalog.Salt;
 import io.craton.hsm.core.codec.StoredToken;
 import io.craton.hsm.core.codec.TokenEventCodec;
 import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.hsm.ClientRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyClock;
@@ -26,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class RepetitionsTest {
     private static final Salt SALT = new Salt(Octets.ofHex("5a".repeat(Salt.BYTES)));
     private static final long T0 = 1_790_000_000_000L;
-    private static final long END = T0 + ClientRequest.REMEMBERED.toMillis();
+    private static final long END = T0 + RequestLedger.REMEMBERED.toMillis();
     private static final String MADE = "made";
     private static final String REPEATED = "repeated";
 

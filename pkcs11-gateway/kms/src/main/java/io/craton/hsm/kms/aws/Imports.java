@@ -15,7 +15,6 @@ import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.keys.lifecycle.WrappedImport;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.transfer.TransportKeys;
@@ -102,13 +101,9 @@ final class Imports {
         }
         int bits = Integer.parseInt(spec.size());
         Key wrappingKey = new DeferredImport(call.keys(), key.id()).wrappingKey(wrapping.mechanism, bits);
-        Octets info = publicKey(wrappingKey);
+        Octets info = DeferredImport.publicKey(wrappingKey);
         ImportToken token = new ImportToken(key.id(), wrapping, bits, TransportKeys.fingerprint(info));
         return new Prepared(call.arn(key), Json.write(token), info.toByteArray(), AwsKey.deletionSeconds(wrappingKey));
-    }
-
-    private static Octets publicKey(Key wrappingKey) {
-        return wrappingKey.main().bytes(AttributeType.PUBLIC_KEY_INFO);
     }
 
     /** The value is unwrapped for the key as it was read, so this begins again if another import came first. */
@@ -142,7 +137,8 @@ final class Imports {
         ImportToken token = token(AwsMessage.sized("ImportToken", request.importToken(), MAX_BYTES), key);
         DeferredImport steps = new DeferredImport(call.keys(), key.id());
         Key wrappingKey = steps.findWrappingKey(token.wrapping.mechanism, token.bits)
-                .filter(it -> TransportKeys.fingerprint(publicKey(it)).equals(token.fingerprint))
+                .filter(it ->
+                        TransportKeys.fingerprint(DeferredImport.publicKey(it)).equals(token.fingerprint))
                 .orElseThrow(() -> AwsError.EXPIRED_IMPORT_TOKEN.because(
                         "The wrapping key no longer exists. Call GetParametersForImport again."));
         var wrapped = new WrappedImport.Wrapped(token.wrapping.mechanism, token.wrapping.hash, material);

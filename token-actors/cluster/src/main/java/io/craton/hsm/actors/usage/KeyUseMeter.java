@@ -1,10 +1,10 @@
 package io.craton.hsm.actors.usage;
 
-import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.hsm.CallNames;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.ObjectName;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UseTally;

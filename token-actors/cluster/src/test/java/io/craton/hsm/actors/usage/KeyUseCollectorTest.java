@@ -2,11 +2,11 @@ package io.craton.hsm.actors.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.hsm.CallNames;
 import io.craton.hsm.core.id.Caller;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.object.ObjectName;
 import io.craton.hsm.core.usage.UsageReport;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -270,4 +270,9 @@ public record DeferredImport(KeyService keys, String name) {
                         Placeholder.IMPORT.attributes(""),
                         KeyCreation.DEFAULT.basedOn(CreationBasis.Relation.WITHDRAWAL, key));
     }
+
+    /** The SubjectPublicKeyInfo of a wrapping key. */
+    public static Octets publicKey(Key wrappingKey) {
+        return wrappingKey.main().bytes(AttributeType.PUBLIC_KEY_INFO);
+    }
 }

@@ -1,6 +1,5 @@
 package io.craton.hsm.ops.route.key;
 
-import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPage;
@@ -8,6 +7,7 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ObjectName;
 import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.formats.inventory.InventoryRule;
 import io.craton.hsm.formats.inventory.KeyStrength;

@@ -3,7 +3,7 @@ package io.craton.hsm.ops.cli.client;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.Endpoint;
-import io.craton.hsm.ops.api.RepeatableChanges;
+import io.craton.hsm.ops.api.key.RepeatableChanges;
 import io.craton.hsm.ops.api.token.TokenBackupApi;
 import io.craton.hsm.ops.cli.client.ApiTransport.NoAnswerException;
 import io.craton.hsm.ops.cli.client.ApiTransport.Request;

@@ -2,7 +2,6 @@ package io.craton.hsm.actors.edge.session;
 
 import io.craton.hsm.actors.seal.SealContext;
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.audit.ObjectName;
 import io.craton.hsm.core.device.DeviceEntry;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -20,6 +19,7 @@ import io.craton.hsm.core.memory.Footprint;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.ObjectName;
 import io.craton.hsm.core.object.rules.KeyPace;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.object.rules.ReadStatus;

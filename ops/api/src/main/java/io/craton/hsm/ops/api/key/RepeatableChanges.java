@@ -1,7 +1,6 @@
-package io.craton.hsm.ops.api;
+package io.craton.hsm.ops.api.key;
 
 import io.craton.hsm.core.admin.AdminOperation;
-import io.craton.hsm.ops.api.key.KeyFiles;
 import java.util.EnumSet;
 import java.util.Set;
 

@@ -1,9 +1,7 @@
-package io.craton.hsm.core.audit;
+package io.craton.hsm.core.object;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Printable;
-import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.Attributes;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -13,6 +11,9 @@ import java.nio.charset.StandardCharsets;
  * @param id CKA_ID in hexadecimal; empty if there is none
  */
 public record ObjectName(String label, String id) {
+    /** More than any request names, except a derivation from many keys. Further objects stay without a name. */
+    public static final int MAX_PER_REQUEST = 16;
+
     /** More bytes than can remain after shortening, so that a long attribute is never decoded completely. */
     private static final int MAX_DECODED_BYTES = 4 * (Printable.MAX_CHARS + 1);
 
