@@ -201,7 +201,7 @@ class AwsCryptographyTest {
         assertThat(client.sign("web", "ECDSA_SHA_256").text("KeyId")).isEqualTo(arn + ".v2");
 
         fixture.keys().destroy(key, false);
-        client.on(arn, "GetPublicKey").fails("NotFound", "first version");
+        client.on(arn, "GetPublicKey").fails("NotFound", "version of the key that no longer exists");
     }
 
     @ParameterizedTest
