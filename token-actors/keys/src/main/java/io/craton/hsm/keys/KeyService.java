@@ -250,7 +250,7 @@ public final class KeyService {
 
     /** @throws Refusal NAME_TAKEN if another key has the name or the ID */
     public Key generate(String name, KeySpec spec, KeyProperties properties) {
-        return generate(name, spec, properties, List.of());
+        return new KeyCreator(token).generate(spelling(name), spec, properties, properties.creation());
     }
 
     /**
@@ -259,24 +259,7 @@ public final class KeyService {
      * @throws Refusal NAME_TAKEN if another key has the name or the ID
      */
     public Key importKey(String name, SuppliedKey material, KeyProperties properties) {
-        return new KeyCreator(token).importKey(spelling(name), material, properties, 1);
-    }
-
-    /** As {@link #generate(String, KeySpec, KeyProperties)}, with changes of the new key in the same commit. */
-    public Key generate(String name, KeySpec spec, KeyProperties properties, List<KeyChange> then) {
-        return new KeyCreator(token)
-                .generate(
-                        spelling(name), spec, properties, properties.creation().followedBy(then));
-    }
-
-    /** The same for an imported key. */
-    public Key importKey(String name, SuppliedKey material, KeyProperties properties, List<KeyChange> then) {
-        return new KeyCreator(token)
-                .importKey(
-                        spelling(name),
-                        material,
-                        properties,
-                        properties.creation().followedBy(then));
+        return new KeyCreator(token).importKey(spelling(name), material, properties, properties.creation());
     }
 
     public KeyGrants grants() {

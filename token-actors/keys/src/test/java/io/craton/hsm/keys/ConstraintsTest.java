@@ -318,7 +318,8 @@ class ConstraintsTest {
     @Test
     void letsNoApplicationEndTheSuspensionOfAnOperator() {
         Key first = generate();
-        Key key = edit(keys.rotation().rotate(first, WEEK, Staging.NEVER), new KeyEdit.MinEncryptionVersion(2));
+        keys.rotation().rotate(first, WEEK, Staging.NEVER);
+        Key key = edit(first, new KeyEdit.MinEncryptionVersion(2));
         keys.states().set(key, KeyState.SUSPENDED, "The application's own");
         change(OPERATOR, key, new KeyChange.SetState(KeyState.SUSPENDED, "Incident", 0));
 

@@ -58,7 +58,16 @@ public record KeyCreation(
         return new KeyCreation(firstVersion, edits, chosen, then, basis, hasHistory, before, uid, companions);
     }
 
-    public KeyCreation followedBy(List<KeyChange> chosen) {
+    /** Adds to the changes that it has. */
+    public KeyCreation followedBy(List<KeyChange> more) {
+        return withChanges(Stream.concat(then.stream(), more.stream()).toList());
+    }
+
+    public KeyCreation withoutChanges() {
+        return withChanges(List.of());
+    }
+
+    private KeyCreation withChanges(List<KeyChange> chosen) {
         return new KeyCreation(firstVersion, edits, ignoresCase, chosen, basis, hasHistory, before, uid, companions);
     }
 

@@ -25,7 +25,7 @@ record VersionSequence(KeyTransaction transaction) {
         }
         List<List<NewObject>> versions = versions(command.objects());
         return transaction
-                .create(versions.getFirst(), command.creation().followedBy(List.of()))
+                .create(versions.getFirst(), command.creation().withoutChanges())
                 .flatMap(first -> continued(
                         command.by(), first, versions, command.creation().then()));
     }

@@ -70,7 +70,10 @@ final class KeyRoutes {
         Attributes size = spec.parameters().toBuilder().putAll(exponent).build();
         Key key = new NewVersion(call, spec, change)
                 .store(
-                        it -> keys.generate(call.name(), spec, withExponent(it, spec, request), change.enabling()),
+                        it -> keys.generate(
+                                call.name(),
+                                spec,
+                                withExponent(it, spec, request).followedBy(change.enabling())),
                         (old, next) -> keys.rotation().rotate(old, next.with(next.edits(), size)));
         return Item.changed(call, key);
     }
@@ -82,7 +85,11 @@ final class KeyRoutes {
         }
         KeyProperties properties = TransportKeys.PROPERTIES.with(change.edits());
         try {
-            return call.keys().generate(call.name(), spec, withExponent(properties, spec, request), change.enabling());
+            return call.keys()
+                    .generate(
+                            call.name(),
+                            spec,
+                            withExponent(properties, spec, request).followedBy(change.enabling()));
         } catch (Refusal refusal) {
             throw refusal.is(KeyRefusal.NAME_TAKEN) ? unfit : refusal;
         }
@@ -107,7 +114,7 @@ final class KeyRoutes {
             try (SuppliedKey material = given.material(keys.secretMemory())) {
                 Key key = new NewVersion(call, given.spec(), change)
                         .store(
-                                it -> keys.importKey(call.name(), material, it, change.enabling()),
+                                it -> keys.importKey(call.name(), material, it.followedBy(change.enabling())),
                                 (old, next) ->
                                         keys.rotation().addVersion(old.provided(KeyOrigin.IMPORTED), next, material));
                 return Item.changed(call, key);

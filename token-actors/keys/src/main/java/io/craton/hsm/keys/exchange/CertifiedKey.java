@@ -118,7 +118,10 @@ public final class CertifiedKey implements AutoCloseable {
     /** Creates the key with its certificate and the issuers in one change. */
     public Key create(String name, KeyProperties properties, List<KeyChange> then) {
         Octets id = ObjectCreator.randomId();
-        return keys.importKey(name, material(Optional.empty(), keys.spelling(name), id), properties.withId(id), then);
+        return keys.importKey(
+                name,
+                material(Optional.empty(), keys.spelling(name), id),
+                properties.withId(id).followedBy(then));
     }
 
     /**

@@ -46,11 +46,6 @@ public record KeyCreator(TokenAccess token) {
                         explanation);
     }
 
-    /** @param version the number of its first version */
-    public Key importKey(String name, SuppliedKey material, KeyProperties properties, int version) {
-        return importKey(name, material, properties, new KeyCreation(version, properties.edits()));
-    }
-
     public Key importKey(String name, SuppliedKey material, KeyProperties properties, KeyCreation creation) {
         NameRules.check(name);
         List<Template> parts = material.parts(token, it -> properties.attributes(name, it, material.type()));
