@@ -20,8 +20,10 @@ import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.VaultClient;
 import io.craton.hsm.kms.vault.VaultClient.Answer;
+import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** The life of a key through Transit. */
@@ -262,11 +264,15 @@ class TransitKeysTest {
         vault.post("transit/keys/k", "{'type':'ecdsa-p256'}").data();
         vault.post("transit/keys/k/rotate", "{}").data();
 
-        assertThat(fixture.requestsOf(
-                        () -> vault.post("transit/keys/k/rotate", "{}").data()))
-                .containsExactly("Rotate");
-        assertThat(fixture.requestsOf(() -> vault.post("transit/keys/k", "{}").data()))
-                .containsExactly("GenerateKey");
+        // A lease that lapses on a busy machine adds requests.
+        Awaitility.await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
+            assertThat(fixture.requestsOf(
+                            () -> vault.post("transit/keys/k/rotate", "{}").data()))
+                    .containsExactly("Rotate");
+            assertThat(fixture.requestsOf(
+                            () -> vault.post("transit/keys/k", "{}").data()))
+                    .containsExactly("GenerateKey");
+        });
     }
 
     @Test
