@@ -46,7 +46,7 @@ class OperatorChangeCostTest {
             KEY_ROTATION_SET | {'every':'30d'}                                | 9        | 4
             KEY_RENAME       | {'label':'$-new'}                              | 9        | 4
             KEY_TAG          | {'set':'a=b'}                                  | 8        | 4
-            KEY_LIMIT_SET    | {'operation':'encrypt','total':9}              | 13       | 4
+            KEY_LIMIT_SET    | {'operation':'encrypt','total':9}              | 10       | 4
             KEY_DISABLE      | {'reason':'test'}                              | 4        | 1
             KEY_COMPROMISE   | {'reason':'test'}                              | 4        | 1
             KEY_DELETION_SET | {'after':'30d'}                                | 8        | 4

@@ -72,39 +72,39 @@ class ChangeCostTest {
             AWS    | destroy later                | 1        | 1       | 1
             AWS    | cancel a destruction         | 1        | 1       | 1
             AWS    | destroy the material         | 1        | 1       | 1
-            KMIP   | get for the first time       | 2        | 1       | 1
+            AZURE  | create                       | 1        | 1       | 0
+            AZURE  | create a pair                | 1        | 1       | 0
+            AZURE  | create disabled              | 1        | 1       | 1
+            AZURE  | import                       | 1        | 1       | 0
+            AZURE  | rotate                       | 2        | 1       | 1
+            AZURE  | edit                         | 1        | 1       | 1
+            AZURE  | schedule rotations           | 1        | 1       | 1
+            AZURE  | disable                      | 1        | 1       | 1
+            AZURE  | destroy later                | 1        | 1       | 1
+            AZURE  | cancel a destruction         | 1        | 1       | 1
+            AZURE  | destroy                      | 1        | 1       | 1
+            AZURE  | write a secret               | 1        | 1       | 0
+            AZURE  | write a secret again         | 1        | 1       | 1
+            AZURE  | write and trim a secret      | 1        | 1       | 1
+            AZURE  | write a disabled secret      | 1        | 1       | 1
+            AZURE  | disable a secret             | 1        | 1       | 1
+            AZURE  | destroy a secret later       | 1        | 1       | 1
+            AZURE  | destroy a secret             | 1        | 1       | 1
+            KMIP   | create                       | 1        | 1       | 0
+            KMIP   | create active                | 1        | 1       | 0
+            KMIP   | create a pair                | 1        | 1       | 0
+            KMIP   | import                       | 1        | 1       | 0
+            KMIP   | write a secret               | 1        | 1       | 0
+            KMIP   | get for the first time       | 2        | 1       | 0
             # These do not keep the rule yet.
             VAULT  | import                       | 2        | 1       | 0
             VAULT  | patch a secret               | 3        | 1       | 1
             AWS    | import                       | 3        | 1       | 1
-            AZURE  | create                       | 2        | 1       | 0
-            AZURE  | create a pair                | 2        | 1       | 0
-            AZURE  | create disabled              | 3        | 2       | 1
             AZURE  | create again                 | 3        | 1       | 1
-            AZURE  | import                       | 2        | 1       | 0
-            AZURE  | rotate                       | 3        | 1       | 1
-            AZURE  | edit                         | 2        | 1       | 1
-            AZURE  | schedule rotations           | 3        | 1       | 1
-            AZURE  | disable                      | 2        | 1       | 1
-            AZURE  | destroy later                | 2        | 1       | 1
-            AZURE  | cancel a destruction         | 2        | 1       | 1
-            AZURE  | destroy                      | 2        | 1       | 1
-            AZURE  | write a secret               | 2        | 1       | 0
-            AZURE  | write a secret again         | 2        | 1       | 1
-            AZURE  | write and trim a secret      | 2        | 1       | 1
-            AZURE  | write a disabled secret      | 2        | 1       | 1
-            AZURE  | disable a secret             | 2        | 1       | 1
-            AZURE  | destroy a secret later       | 2        | 1       | 1
-            AZURE  | destroy a secret             | 2        | 1       | 1
-            KMIP   | create                       | 2        | 1       | 0
-            KMIP   | create active                | 2        | 1       | 0
-            KMIP   | create a pair                | 2        | 1       | 0
-            KMIP   | import                       | 2        | 1       | 0
-            KMIP   | write a secret               | 2        | 1       | 0
             KMIP   | rotate                       | 3        | 1       | 1
             KMIP   | edit                         | 2        | 1       | 1
             KMIP   | enable                       | 2        | 1       | 1
-            KMIP   | disable                      | 4        | 2       | 2
+            KMIP   | disable                      | 2        | 1       | 1
             KMIP   | destroy                      | 2        | 1       | 1
             # These are refused. Some read the key to explain why.
             NATIVE | create a taken name          | 1        | 0       | 0
@@ -118,9 +118,9 @@ class ChangeCostTest {
             AWS    | create a taken name          | 1        | 0       | 0
             AWS    | rotate a disabled key        | 2        | 0       | 0
             AWS    | enable a deleted key         | 1        | 0       | 0
-            AZURE  | create a deleted name        | 2        | 0       | 0
+            AZURE  | create a deleted name        | 3        | 0       | 0
             AZURE  | destroy before deleting      | 1        | 0       | 0
-            AZURE  | write a deleted secret       | 2        | 0       | 0
+            AZURE  | write a deleted secret       | 1        | 0       | 0
             KMIP   | create a taken name          | 2        | 0       | 0
             KMIP   | destroy an active key        | 1        | 0       | 0
             """;
