@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2154 # bin/bench sets the variables
 # The group "many-keys" of the targets: Transit encryption over many keys, beside changes that concern none of them.
 # Sourced by bin/bench; uses its $work, $rounds, $seconds, $warm_up, $via and functions.
 

@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2154 # bin/bench sets the variables
 # The group "secrets" of the targets: writes to the KV engine, next to Vault. Sourced by bin/bench; uses its $work,
 # $rounds, $seconds, $warm_up, $via and functions.
 

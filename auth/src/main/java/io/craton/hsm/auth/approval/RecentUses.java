@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 public record RecentUses(List<Use> all) {
     public static final RecentUses NONE = new RecentUses(List.of());
 
-    /** @param id of the latest attempt, with its input */
+    /** A counted use, with the ID and input of its latest attempt. */
     public record Use(UseId id, long atMillis) {
         boolean isRecent(long nowMillis) {
             return nowMillis - atMillis <= RequestLedger.REMEMBERED.toMillis();

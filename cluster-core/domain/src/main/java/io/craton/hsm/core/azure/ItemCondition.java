@@ -77,7 +77,7 @@ public sealed interface ItemCondition extends Precondition {
         }
     }
 
-    /** @param marks the attributes of a key that only imports others */
+    /** The key has these attributes, which mark one that only imports others. */
     record OnlyImports(Attributes marks) implements ItemCondition {
         @Override
         public Optional<Reason.WithFault> refusal(Key key) {
@@ -105,7 +105,7 @@ public sealed interface ItemCondition extends Precondition {
      * @param parts of the latest version, which the target must select unless it is current
      */
     record AsSeen(List<ObjectHandle> parts, Key.Stage stage, Octets notes) implements ItemCondition {
-        /** @param latest with its long attributes */
+        /** Takes the version with its long attributes. */
         public static AsSeen of(Key.Version latest) {
             return new AsSeen(latest.handles(), latest.stage(), latest.main().bytes(AttributeType.VENDOR_AZURE_NOTES));
         }

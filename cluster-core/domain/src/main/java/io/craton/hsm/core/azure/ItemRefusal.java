@@ -23,7 +23,7 @@ public sealed interface ItemRefusal extends Reason.WithFault {
         CERTIFICATE_CHANGED
     }
 
-    /** @param type as {@link KeySpec#describe} has it */
+    /** The type is as {@link KeySpec#describe} has it. */
     record UnknownType(String type) implements ItemRefusal {
         @Override
         public String name() {
@@ -31,7 +31,7 @@ public sealed interface ItemRefusal extends Reason.WithFault {
         }
     }
 
-    /** @param present the type of the key that has the name, as {@link KeySpec#describe} has it */
+    /** Gives the type of the key that has the name, as {@link KeySpec#describe} has it. */
     record OtherType(String present) implements ItemRefusal {
         @Override
         public String name() {
@@ -39,7 +39,7 @@ public sealed interface ItemRefusal extends Reason.WithFault {
         }
     }
 
-    /** @param possible what the attributes of the key permit */
+    /** Lists what the attributes of the key permit. */
     record OtherOperations(List<Operation> possible) implements ItemRefusal {
         /** Empty if the usages include all wanted operations. */
         public static Optional<ItemRefusal> of(Set<Operation> usages, List<Operation> wanted) {

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 public record VersionUpdate(
         Optional<Long> notBefore, Optional<Long> expires, List<KeyEdit> others, Optional<Boolean> enabled)
         implements ChangeRule {
-    private static final long MAX_SECONDS = TimeUnit.MILLISECONDS.toSeconds(KeyEdit.MAX_MILLIS);
+    private static final long MAX_SECONDS = KeyEdit.MAX_MILLIS / 1_000;
 
     @Override
     public KeyChange atMost() {

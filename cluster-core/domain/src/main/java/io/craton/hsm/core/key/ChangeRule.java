@@ -10,6 +10,6 @@ public interface ChangeRule {
     /** Has every step that the rule may choose. The calling node checks and records this, because it lacks the key. */
     KeyChange atMost();
 
-    /** @param key as the requester sees it after the earlier steps */
+    /** Gets the key as the requester sees it after the earlier steps. */
     Outcome<KeyChange> choose(Key key, long nowMillis);
 }

@@ -17,7 +17,7 @@ public sealed interface KeyExpectation extends Precondition {
     record CurrentVersion(int number) implements KeyExpectation {}
 
     /** Its value can be exported in plain. */
-    record Readable() implements KeyExpectation {}
+    record ReadableValue() implements KeyExpectation {}
 
     /** It can begin with this version, because the minimum versions keep all older ones out of use. */
     record CanBeginAt(int oldest) implements KeyExpectation {}
@@ -29,7 +29,7 @@ public sealed interface KeyExpectation extends Precondition {
             case Uid(String uid) -> unless(key.uid().equals(uid), KeyRefusal.OTHER_UID);
             case HasVersion(int number) -> unless(key.version(number).isPresent(), KeyRefusal.NO_SUCH_VERSION);
             case CurrentVersion(int number) -> unless(key.current().number() == number, KeyRefusal.NOT_CURRENT);
-            case Readable _ -> unless(key.main().isReadable(), KeyRefusal.NOT_READABLE);
+            case ReadableValue _ -> unless(key.main().isReadable(), KeyRefusal.NOT_READABLE);
             case CanBeginAt(int oldest) -> beginning(key, oldest);
         };
     }

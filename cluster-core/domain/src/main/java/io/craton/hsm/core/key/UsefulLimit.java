@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** A limit on the selected part must count something. Otherwise its author would wrongly rely on it. */
 public record UsefulLimit(LimitedOperation operation) implements Precondition {
-    /** @param isOtherHalf whether the other key of the pair does the operation */
+    /** The key cannot do this operation, although the other half of its pair may. */
     public record Useless(LimitedOperation operation, boolean isOtherHalf) implements Reason.WithFault {
         @Override
         public String name() {
@@ -42,7 +42,7 @@ public record UsefulLimit(LimitedOperation operation) implements Precondition {
                         part.limits().map(LimitStatus::limits).orElse(KeyLimits.NONE)));
     }
 
-    /** @param present the limits that the part has */
+    /** Judges this limit for a part that already has the present ones. */
     public Optional<Useless> flaw(Attributes part, KeyLimits present) {
         ObjectClass objectClass = part.objectClass().orElse(null);
         if (!operation.isGroup() && objectClass != ObjectClass.SECRET_KEY && objectClass != operation.halfOfPair()) {

@@ -18,7 +18,7 @@ public final class RecentRevocations {
 
     private int size;
 
-    /** @param revocation the next one after those that were added before */
+    /** Takes the next revocation after those that were added before. */
     public void add(Revocation revocation) {
         recent.addLast(revocation);
         size += revocation.size();

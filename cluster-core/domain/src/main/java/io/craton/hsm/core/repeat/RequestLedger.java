@@ -53,7 +53,7 @@ public record RequestLedger(
         }
     }
 
-    /** @param keptFromMillis older requests have expired */
+    /** Finds no request from before {@code keptFromMillis}, because those have expired. */
     public Optional<RememberedRequest> find(Salt salt, Octets id, long keptFromMillis) {
         return requests.find(hidden(salt, id)).filter(it -> it.atMillis() >= keptFromMillis);
     }

@@ -192,7 +192,8 @@ final class KeyTransaction {
         if (now.keys().state().identity().isEmpty()) {
             return Outcome.refused(KeyRefusal.NO_SUCH_KEY);
         }
-        if (wanted.preconditions().isEmpty() && wanted.handle().orElse(null) instanceof ObjectHandle part) {
+        if (wanted.preconditions().isEmpty() && wanted.handle().isPresent()) {
+            ObjectHandle part = wanted.handle().get();
             return now.sees(part) ? Outcome.done(part) : Outcome.refused(KeyRefusal.NO_SUCH_KEY);
         }
         KeyViews views = new KeyViews(now.keys(), by, clock);

@@ -10,7 +10,7 @@ public final class Attempts {
 
     /** Prepares a change, and sends it to the token. */
     public interface Attempt<T> {
-        /** @param isRepeated whether what an earlier attempt has read or assumed is out of date */
+        /** In a repeated attempt, what the earlier one has read or assumed is out of date. */
         T make(boolean isRepeated);
     }
 

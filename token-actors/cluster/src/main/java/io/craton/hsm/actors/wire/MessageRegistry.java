@@ -583,7 +583,7 @@ public final class MessageRegistry {
             new Entry(1347, KeyExpectation.Uid.class),
             new Entry(1348, KeyExpectation.HasVersion.class),
             new Entry(1349, KeyExpectation.CurrentVersion.class),
-            new Entry(1350, KeyExpectation.Readable.class),
+            new Entry(1350, KeyExpectation.ReadableValue.class),
             new Entry(1351, KeyExpectation.CanBeginAt.class));
 
     /** 1500 to 1519: the IDs that clients give their requests. */

@@ -20,7 +20,7 @@ import org.apache.pekko.actor.setup.Setup;
 public final class TokenTraffic extends Setup {
     private static final int GROUP = 1;
 
-    /** @param messages their types, in the order of their arrival */
+    /** Messages are given by their types, in the order of their arrival. */
     public record Cost(List<String> messages, long leadershipChecks, long commits, long revocations) {}
 
     private final FakeConsensus consensus;

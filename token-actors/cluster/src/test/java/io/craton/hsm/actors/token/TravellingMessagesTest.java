@@ -288,7 +288,7 @@ class TravellingMessagesTest {
                         new KeyExpectation.Uid("0a"),
                         new KeyExpectation.HasVersion(1),
                         new KeyExpectation.CurrentVersion(2),
-                        new KeyExpectation.Readable(),
+                        new KeyExpectation.ReadableValue(),
                         new KeyExpectation.CanBeginAt(2))),
                 new KeyChange.Promote(new PinnedGrants(List.of(List.of("slot=1 id=01 allow=use")))),
                 new KeyChange.Rename("web"),

@@ -85,7 +85,7 @@ public final class ObjectChange {
         return this;
     }
 
-    /** @param note about this object, or one about another that is related to it */
+    /** Adds a note about this object, or about another that is related to it. */
     public ObjectChange note(Note note) {
         notes.add(note);
         return this;

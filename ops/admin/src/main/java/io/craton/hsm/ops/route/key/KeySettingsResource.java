@@ -84,12 +84,12 @@ final class KeySettingsResource {
         KeySettings request = call.request();
         Key key = call.key();
         List<Step> steps = new ArrayList<>();
-        if (request.tags() instanceof TagChange tags) {
-            Step step = tags(tags);
+        if (request.tags() != null) {
+            Step step = tags(request.tags());
             steps.add(new Step("change its tags " + step.words(), step.changes()));
         }
-        if (request.limits() instanceof String limits) {
-            steps.add(limits(call, key, LimitNotation.parse(limits)));
+        if (request.limits() != null) {
+            steps.add(limits(call, key, LimitNotation.parse(request.limits())));
         }
         rotation(call, key).ifPresent(steps::add);
         if (steps.isEmpty()) {

@@ -182,7 +182,7 @@ public final class TransitKeys {
             }
             return TransitKeyView.of(call, key);
         }
-        UnaryOperator<KeyTarget> checked = key -> isExportable ? key.provided(new KeyExpectation.Readable()) : key;
+        UnaryOperator<KeyTarget> checked = key -> isExportable ? key.provided(new KeyExpectation.ReadableValue()) : key;
         try {
             return TransitKeyView.of(
                     call,
