@@ -129,7 +129,7 @@ public final class ClusterHealth {
         return isBroken(own.node(), node);
     }
 
-    /** Whether this node has lost so many links that the rest is no majority. No election can mend that. */
+    /** Whether this node has lost so many links that the rest is no majority. An election cannot fix that. */
     boolean isCutOff() {
         return !isMajority(voters.stream().filter(node -> !hasLost(node)).count());
     }

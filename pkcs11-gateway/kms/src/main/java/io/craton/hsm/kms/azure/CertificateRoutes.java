@@ -60,7 +60,7 @@ final class CertificateRoutes {
             NewVersion version = new NewVersion(call, spec, change);
             Key key = call.withLatest(present -> {
                 if (present.isEmpty()) {
-                    return given.create(call.name(), policy.exposing(version.properties()), change.enabling());
+                    return given.create(call.name(), policy.exposing(version.properties()));
                 }
                 policy.requireSameExposure(present.get());
                 return given.addTo(

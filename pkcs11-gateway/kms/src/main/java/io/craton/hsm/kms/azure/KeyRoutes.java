@@ -70,10 +70,7 @@ final class KeyRoutes {
         Attributes size = spec.parameters().toBuilder().putAll(exponent).build();
         Key key = new NewVersion(call, spec, change)
                 .store(
-                        it -> keys.generate(
-                                call.name(),
-                                spec,
-                                withExponent(it, spec, request).followedBy(change.enabling())),
+                        it -> keys.generate(call.name(), spec, withExponent(it, spec, request)),
                         (old, next) -> keys.rotation().rotate(old, next.with(next.edits(), size)));
         return Item.changed(call, key);
     }
@@ -114,7 +111,7 @@ final class KeyRoutes {
             try (SuppliedKey material = given.material(keys.secretMemory())) {
                 Key key = new NewVersion(call, given.spec(), change)
                         .store(
-                                it -> keys.importKey(call.name(), material, it.followedBy(change.enabling())),
+                                it -> keys.importKey(call.name(), material, it),
                                 (old, next) ->
                                         keys.rotation().addVersion(old.provided(KeyOrigin.IMPORTED), next, material));
                 return Item.changed(call, key);

@@ -35,7 +35,7 @@ record NewVersion(AzureCall call, KeySpec spec, ItemChange change) {
         }
     }
 
-    /** Of a first version, which also needs {@link ItemChange#enabling}. No key gets CKA_WRAP: wrapkey takes the caller's bytes, which is an encryption to the token. */
+    /** Of a first version. No key gets CKA_WRAP: wrapkey takes the caller's bytes, which is an encryption to the token. */
     KeyProperties properties() {
         Set<Operation> possible = WebKey.operationsOf(spec);
         Set<KeyPurpose> purposes = possible.stream()
@@ -57,7 +57,8 @@ record NewVersion(AzureCall call, KeySpec spec, ItemChange change) {
                         Algorithm.AES_CBC,
                         Algorithm.AES_CBC_PAD,
                         Algorithm.RSA_PKCS1)
-                .with(change.edits());
+                .with(change.edits())
+                .followedBy(change.enabling());
     }
 
     private static KeyPurpose purposeOf(Operation operation) {

@@ -49,11 +49,7 @@ record TransferBlob(@Nullable Header header, @Nullable Base64Url ciphertext) {
         return call.lookUp().isPresent()
                 ? addition.apply(version.target(), version.options())
                 : version.store(
-                        it -> imports.importKey(
-                                new NewKey(call.name(), spec, it),
-                                kind,
-                                wrapped,
-                                it.creation().followedBy(version.change().enabling())),
+                        it -> imports.importKey(new NewKey(call.name(), spec, it), kind, wrapped, it.creation()),
                         addition);
     }
 

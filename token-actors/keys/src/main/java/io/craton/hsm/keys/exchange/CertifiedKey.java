@@ -116,12 +116,9 @@ public final class CertifiedKey implements AutoCloseable {
     }
 
     /** Creates the key with its certificate and the issuers in one change. */
-    public Key create(String name, KeyProperties properties, List<KeyChange> then) {
+    public Key create(String name, KeyProperties properties) {
         Octets id = ObjectCreator.randomId();
-        return keys.importKey(
-                name,
-                material(Optional.empty(), keys.spelling(name), id),
-                properties.withId(id).followedBy(then));
+        return keys.importKey(name, material(Optional.empty(), keys.spelling(name), id), properties.withId(id));
     }
 
     /**
