@@ -1,6 +1,7 @@
 package io.craton.hsm.kms;
 
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
@@ -67,6 +68,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** The adapters of this module on a node in memory, with the unattended token "demo" in slot 0. Credentials are entries of a map. */
@@ -235,6 +237,15 @@ public class KmsFixture {
         List<String> types = new ArrayList<>();
         ScopedValue.where(REQUESTS, types).run(work);
         return types;
+    }
+
+    /** Repeats the work until it sends just these requests. Nothing is cached while the node has no lease. */
+    public void assertRequestsOnceCached(Runnable work, String... types) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .untilAsserted(() -> assertThat(requestsOf(work)).containsExactly(types));
     }
 
     public InMemoryNode node() {

@@ -1,5 +1,6 @@
 package io.craton.hsm.keys;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,6 +54,9 @@ public final class UnattendedToken implements AutoCloseable {
     /** What the resident sessions have sent, on any node. */
     public final List<String> requests = new CopyOnWriteArrayList<>();
 
+    /** How many requests a node has sent while it had no lease, and so could not use its cache. */
+    public final AtomicInteger requestsWithoutLease = new AtomicInteger();
+
     private final Map<String, ResidentSessions> sessions = new ConcurrentHashMap<>();
 
     public UnattendedToken(FakeCluster cluster) {
@@ -71,11 +75,18 @@ public final class UnattendedToken implements AutoCloseable {
         return sessions.computeIfAbsent(node, _ -> new ResidentSessions(recording(node), 16));
     }
 
+    public boolean isLeased(String node) {
+        return cluster.service(node).hasSameToken(slot, Long.MAX_VALUE);
+    }
+
     private HsmService recording(String node) {
         return new ForwardingHsm(cluster.service(node)) {
             @Override
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
                 requests.add(request.getClass().getSimpleName());
+                if (!isLeased(node)) {
+                    requestsWithoutLease.incrementAndGet();
+                }
                 return next.ask(call, request);
             }
         };

@@ -127,7 +127,7 @@ class ChangeCostTest {
 
     private static final String RIGHTS = " allow=use,export,create,destroy,lifecycle";
 
-    /** If the machine stalls until the node's lease has expired, the node asks again what it knew before. */
+    /** If the node's lease lapses while a request is prepared, the node has cached less, and asks more. */
     private static final int ATTEMPTS = 3;
 
     enum Interface {

@@ -628,9 +628,7 @@ class ManagementTest {
         Ttlv key = client.createAes(name(name));
         value(key);
 
-        await().untilAsserted(() -> assertThat(FIXTURE.requestsOf(
-                        () -> value(located(client, name(name)).getFirst())))
-                .containsExactly("GetAttributes"));
+        FIXTURE.assertRequestsOnceCached(() -> value(located(client, name(name)).getFirst()), "GetAttributes");
     }
 
     @Test

@@ -262,11 +262,7 @@ class AwsChangesTest {
 
     private void assertOneCommand(Runnable request) {
         var cost = fixture.node().costOf(request);
-        // A node checks its session again if its lease has lapsed on a busy machine.
-        List<String> sessionChecks = List.of("ListSlots", "View", "ReadSession");
-        assertThat(cost.messages())
-                .filteredOn(it -> !sessionChecks.contains(it))
-                .hasSize(1);
+        assertThat(cost.messages()).hasSize(1);
         assertThat(cost.commits()).as("commits").isOne();
     }
 

@@ -202,10 +202,8 @@ class AwsRequestsTest {
                     .ok();
             client.sign(signer, "ECDSA_SHA_256").ok();
         };
-        work.run();
-        work.run();
 
-        assertThat(fixture.requestsOf(work)).hasSize(7).containsOnly("Encrypt", "Decrypt", "Sign");
+        fixture.assertRequestsOnceCached(work, "Encrypt", "Encrypt", "Encrypt", "Encrypt", "Encrypt", "Decrypt", "Sign");
     }
 
     private static String sts(AwsClient caller, String action) {

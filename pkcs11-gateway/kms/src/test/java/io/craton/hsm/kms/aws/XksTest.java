@@ -81,11 +81,11 @@ class XksTest {
         assertThat(decrypt(new byte[8_192], encrypt(new byte[8_192])::bytes).bytes("plaintext"))
                 .hasSize(8_192);
         encrypt(new byte[8_193]).fails(501, "UnsupportedOperation");
-        assertThat(fixture.requestsOf(() -> {
-                    decrypt(DATA, encrypt(DATA)::bytes).ok();
-                    call(KEY + "metadata", "").ok();
-                }))
-                .containsExactly("Encrypt", "Decrypt");
+        Runnable uses = () -> {
+            decrypt(DATA, encrypt(DATA)::bytes).ok();
+            call(KEY + "metadata", "").ok();
+        };
+        fixture.assertRequestsOnceCached(uses, "Encrypt", "Decrypt");
     }
 
     @Test

@@ -349,9 +349,7 @@ class AzureOperationsTest {
             ekmUse("aes/wrapkey", "A256KW", DATA).at("");
         };
 
-        Awaitility.await()
-                .untilAsserted(() ->
-                        assertThat(fixture.requestsOf(uses)).containsExactly("Sign", "Encrypt", "Encrypt", "Encrypt"));
+        fixture.assertRequestsOnceCached(uses, "Sign", "Encrypt", "Encrypt", "Encrypt");
     }
 
     @Test

@@ -64,9 +64,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.awaitility.Awaitility;
 
 /**
  * The real service of a single node with two slots, on an in-memory journal, for the tests of other modules. Each JVM
@@ -357,9 +359,20 @@ public final class InMemoryNode {
         return done(admin.token(slot, deadline()));
     }
 
-    /** Runs a request to the token in slot 0, and returns what it has cost the leader. No other request may be running. */
+    /**
+     * Runs a request to the token in slot 0, and returns what it has cost the leader. No other request may be running.
+     * If the token has sessions, this first waits for the lease that the node asks for a moment after the first one.
+     */
     public TokenTraffic.Cost costOf(Runnable request) {
-        return traffic.of(this::drain, request);
+        boolean needsLease = token(DEMO).view().sessions() > 0;
+        BooleanSupplier lacksLease = () -> needsLease && !service.hasSameToken(DEMO, Long.MAX_VALUE);
+        Awaitility.await("a lease")
+                .atMost(TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(10))
+                .pollInSameThread()
+                .until(() -> !lacksLease.getAsBoolean() || token(DEMO).view().sessions() == 0);
+        return traffic.of(this::drain, lacksLease, request);
     }
 
     /** The leader takes a change after all earlier changes, and a read after the earlier reads. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.setup.Setup;
 
 /**
@@ -23,32 +24,44 @@ public final class TokenTraffic extends Setup {
     /** Messages are given by their types, in the order of their arrival. */
     public record Cost(List<String> messages, long leadershipChecks, long commits, long revocations) {}
 
+    private record Totals(
+            List<TokenMessage> messages, long checks, long commits, long revocations, boolean hasLapsed) {}
+
     private final FakeConsensus consensus;
-    private final List<String> messages = new ArrayList<>();
+    private final List<TokenMessage> messages = new ArrayList<>();
     private final List<Runnable> heldBack = new ArrayList<>();
     private final Map<SlotId, Long> stamps = new HashMap<>();
     private long revocations;
     private boolean isMeasuring;
+    private BooleanSupplier lacksLease = () -> false;
+    private boolean hasLapsed;
 
     TokenTraffic(FakeConsensus consensus) {
         this.consensus = consensus;
     }
 
     /**
-     * Messages that a timer sends wait until the request has ended, so that the counts do not depend on its speed.
+     * Messages that a timer sends wait until the request has ended, so that the counts do not depend on its speed. On a
+     * busy machine the node's lease can then lapse, and it asks again for what it has cached. The reads and leadership
+     * checks of such a request are not counted.
      *
      * @param drain returns when the leader has finished all that it received before
+     * @param lacksLease whether the node needs a lease and has none; must not block
      */
-    Cost of(Runnable drain, Runnable request) {
-        begin();
+    Cost of(Runnable drain, BooleanSupplier lacksLease, Runnable request) {
+        begin(lacksLease);
         try {
             drain.run();
-            Cost before = total();
+            Totals before = totals();
             request.run();
-            Cost after = total();
+            Totals after = totals();
             return new Cost(
-                    after.messages().stream().skip(before.messages().size()).toList(),
-                    after.leadershipChecks() - before.leadershipChecks(),
+                    after.messages().stream()
+                            .skip(before.messages().size())
+                            .filter(it -> !(after.hasLapsed() && it instanceof TokenMessage.Read))
+                            .map(TokenTraffic::nameOf)
+                            .toList(),
+                    after.hasLapsed() ? 0 : after.checks() - before.checks(),
                     after.commits() - before.commits(),
                     after.revocations() - before.revocations());
         } finally {
@@ -56,7 +69,9 @@ public final class TokenTraffic extends Setup {
         }
     }
 
-    private synchronized void begin() {
+    private synchronized void begin(BooleanSupplier lacksLease) {
+        this.lacksLease = lacksLease;
+        hasLapsed = false;
         isMeasuring = true;
         messages.clear();
     }
@@ -68,11 +83,11 @@ public final class TokenTraffic extends Setup {
         return held;
     }
 
-    private Cost total() {
+    private Totals totals() {
         long checks = consensus.leadershipChecks(GROUP);
         long commits = consensus.log().commits(GROUP);
         synchronized (this) {
-            return new Cost(List.copyOf(messages), checks, commits, revocations);
+            return new Totals(List.copyOf(messages), checks, commits, revocations, hasLapsed);
         }
     }
 
@@ -91,7 +106,8 @@ public final class TokenTraffic extends Setup {
                 heldBack.add(sendAgain);
                 return false;
             }
-            messages.add(nameOf(sent));
+            hasLapsed |= lacksLease.getAsBoolean();
+            messages.add(sent);
         }
         return true;
     }

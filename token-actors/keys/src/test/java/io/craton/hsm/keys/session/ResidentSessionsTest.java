@@ -82,10 +82,6 @@ class ResidentSessionsTest {
         return token.sessions(node).defaultToken(UnattendedToken.peer("shop"), token.policy(USE), deadline());
     }
 
-    private boolean isLeased(String node) {
-        return cluster.service(node).hasSameToken(token.slot, Long.MAX_VALUE);
-    }
-
     /** Returns when a signature by name is the only request on both followers. */
     private void warmUp() {
         await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
@@ -118,9 +114,9 @@ class ResidentSessionsTest {
         cluster.cut("n3");
         token.at("n1").rotation().rotate(key, Duration.ofHours(1), Staging.NEVER);
 
-        assertThat(isLeased("n3")).isFalse();
+        assertThat(token.isLeased("n3")).isFalse();
         cluster.heal("n3");
-        await().atMost(Duration.ofMinutes(1)).until(() -> isLeased("n3"));
+        await().atMost(Duration.ofMinutes(1)).until(() -> token.isLeased("n3"));
         assertThat(sign("n3").version()).isEqualTo(2);
     }
 
@@ -196,7 +192,7 @@ class ResidentSessionsTest {
 
         token.relabel("other");
 
-        assertThat(isLeased("n3")).isFalse();
+        assertThat(token.isLeased("n3")).isFalse();
         assertThat(first).succeedsWithin(Duration.ofMinutes(1));
     }
 

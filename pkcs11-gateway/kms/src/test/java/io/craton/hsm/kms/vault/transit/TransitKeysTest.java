@@ -264,15 +264,8 @@ class TransitKeysTest {
         vault.post("transit/keys/k", "{'type':'ecdsa-p256'}").data();
         vault.post("transit/keys/k/rotate", "{}").data();
 
-        // A lease that lapses on a busy machine adds requests.
-        Awaitility.await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
-            assertThat(fixture.requestsOf(
-                            () -> vault.post("transit/keys/k/rotate", "{}").data()))
-                    .containsExactly("Rotate");
-            assertThat(fixture.requestsOf(
-                            () -> vault.post("transit/keys/k", "{}").data()))
-                    .containsExactly("GenerateKey");
-        });
+        fixture.assertRequestsOnceCached(() -> vault.post("transit/keys/k/rotate", "{}").data(), "Rotate");
+        fixture.assertRequestsOnceCached(() -> vault.post("transit/keys/k", "{}").data(), "GenerateKey");
     }
 
     @Test
