@@ -41,7 +41,6 @@ final class ApprovedSigners implements AutoCloseable {
     private static final int GROUPS = 6;
 
     private static final Duration GROUP_INTERVAL = Duration.ofMillis(700);
-    private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Duration PERIOD = Duration.ofSeconds(20);
 
     private final ChaosCluster cluster;
@@ -84,7 +83,7 @@ final class ApprovedSigners implements AutoCloseable {
     private void repeat() {
         try {
             while (true) {
-                Thread.sleep(PAUSE);
+                Thread.sleep(ChaosClients.Work.LIGHT);
                 try {
                     signatures.add(round(GROUPS));
                 } catch (IOException e) {
