@@ -44,7 +44,7 @@ public final class ClusterHealth {
         this.own = own;
         this.voters = List.copyOf(voters);
         this.reports = Map.copyOf(byNode);
-        this.patience = sharedPatience(own, others);
+        this.patience = sharedPatience(own, others, voters.size());
         this.witnesses = voters.stream()
                 .filter(node -> isWorking(node) && isLinked(own.node(), node))
                 .toList();
@@ -52,14 +52,23 @@ public final class ClusterHealth {
                 voters.stream().filter(node -> isUnhealthy(node, witnesses)).toList();
     }
 
-    /** The second highest, so that no single node can make the others tolerate more. */
-    private static int sharedPatience(HealthReport own, Collection<HealthReport> others) {
-        return Stream.concat(Stream.of(own), others.stream().filter(it -> age(own, it) < it.patience()))
-                .map(HealthReport::patience)
-                .sorted(Comparator.reverseOrder())
-                .skip(1)
-                .findFirst()
-                .orElse(own.patience());
+    /**
+     * The second highest, so that no single node can make the others tolerate more. Nodes that are warming up have no
+     * say if a majority is not.
+     */
+    private static int sharedPatience(HealthReport own, Collection<HealthReport> others, int voters) {
+        List<HealthReport> recent = Stream.concat(
+                        Stream.of(own), others.stream().filter(it -> age(own, it) < it.patience()))
+                .toList();
+        List<HealthReport> warm =
+                recent.stream().filter(it -> !it.isWarmingUp()).toList();
+        return (warm.size() > voters / 2 ? warm : recent)
+                .stream()
+                        .map(HealthReport::patience)
+                        .sorted(Comparator.reverseOrder())
+                        .skip(1)
+                        .findFirst()
+                        .orElse(own.patience());
     }
 
     /** The rounds after which a stall or a silence is a fault. */

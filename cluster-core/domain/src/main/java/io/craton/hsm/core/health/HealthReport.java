@@ -10,11 +10,12 @@ import java.util.stream.Stream;
  * does not look like the silence of others.
  *
  * @param silences one for each other voter
- * @param unheard for each voter that the sender hears, how long that voter has not heard the sender. A third node may
- *     not get the reports of that voter itself.
+ * @param unheard how long other voters have not heard the sender, as far as it knows. A third node may not get the
+ *     reports of those voters itself.
  * @param stalls the longest for each kind of work that is waiting
  * @param stalledPeers the voters that have just reported too long a stall to the sender, which a third node may have missed
  * @param patience the rounds without progress that the sender would tolerate, given how slow it has been itself
+ * @param isWarmingUp whether the sender has just started. It is then slow, however fast the other machines are.
  * @param rebuilding the numbers of the groups in which the sender cannot vote, because it rebuilds its replica
  */
 public record HealthReport(
@@ -24,6 +25,7 @@ public record HealthReport(
         List<Stall> stalls,
         List<String> stalledPeers,
         int patience,
+        boolean isWarmingUp,
         List<Integer> rebuilding) {
     public HealthReport {
         silences = List.copyOf(silences);

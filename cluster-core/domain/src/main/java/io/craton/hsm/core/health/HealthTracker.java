@@ -40,6 +40,9 @@ public final class HealthTracker {
      */
     static final int STEADY_ROUNDS = 20;
 
+    /** For 90 s, a new process loads and compiles its code, and tests its algorithms. */
+    static final int WARM_UP_ROUNDS = 360;
+
     /** Counters stop here, long after every limit. */
     private static final int MAX_ROUNDS = 10 * MAX_PATIENCE;
 
@@ -87,6 +90,7 @@ public final class HealthTracker {
     private int sharedPatience = MIN_PATIENCE;
     private int faultyRounds;
     private int outreachedRounds;
+    private long rounds;
     private long calmRounds;
     private boolean isCutOff;
 
@@ -108,6 +112,7 @@ public final class HealthTracker {
                 stalls(),
                 stalledPeers(),
                 ownPatience,
+                ++rounds <= WARM_UP_ROUNDS,
                 seen.rebuilding());
         ClusterHealth cluster = new ClusterHealth(report, reports.values(), seen.voters());
         sharedPatience = cluster.patience();
@@ -138,10 +143,18 @@ public final class HealthTracker {
     }
 
     private List<Silence> unheard() {
-        return justReceived()
-                .flatMap(report -> report.silenceOf(self).stream()
-                        .map(it -> new Silence(report.node(), it.actorRounds(), it.raftRounds())))
-                .toList();
+        return silences.values().stream().flatMap(it -> unheardBy(it).stream()).toList();
+    }
+
+    /** A link that fails in one direction and then in the other has been broken since the first. */
+    private Optional<Silence> unheardBy(Silence since) {
+        Optional<Silence> reported =
+                Optional.ofNullable(reports.get(since.peer())).flatMap(it -> it.silenceOf(self));
+        if (since.actorRounds() <= 1) {
+            return reported.map(it -> new Silence(since.peer(), it.actorRounds(), it.raftRounds()));
+        }
+        return reported.filter(it -> it.actorRounds() > 1)
+                .map(it -> new Silence(since.peer(), it.actorRounds() + since.actorRounds(), since.raftRounds()));
     }
 
     private List<String> stalledPeers() {

@@ -26,6 +26,6 @@ class HealthReportTest {
     }
 
     private static HealthReport report(Silence silence, Silence unheard) {
-        return new HealthReport("n1", List.of(silence), List.of(unheard), List.of(), List.of(), 6, List.of());
+        return new HealthReport("n1", List.of(silence), List.of(unheard), List.of(), List.of(), 6, false, List.of());
     }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the trackers of all nodes in step. A report arrives in the round after it was sent. */
 class HealthTrackerTest {
@@ -105,6 +106,18 @@ class HealthTrackerTest {
         run(1);
         assertThat(verdict("n1").fault()).isPresent();
         assertThat(verdict("n1").report().patience()).isEqualTo(MIN_PATIENCE);
+    }
+
+    @Test
+    void aNodeKnowsThatItIsCutOffWhenTheOthersDoIfItsLinksFailInOneDirectionAfterTheOther() {
+        run(FOUND);
+        lostOnActorPort = (from, _) -> from.equals("n1");
+        run(MIN_PATIENCE - 1);
+        lostOnActorPort = (from, to) -> from.equals("n1") || to.equals("n1");
+        run(3);
+
+        assertThat(verdict("n1").fault()).isPresent();
+        assertThat(everUnhealthy).containsExactly("n1");
     }
 
     @Test
@@ -262,7 +275,7 @@ class HealthTrackerTest {
         run(FOUND);
         HealthReport honest = verdict("n3").report();
         HealthReport accusing = new HealthReport(
-                "n3", honest.silences(), honest.unheard(), List.of(), List.of("n1"), MIN_PATIENCE, List.of());
+                "n3", honest.silences(), honest.unheard(), List.of(), List.of("n1"), MIN_PATIENCE, false, List.of());
 
         ClusterHealth atN2 =
                 new ClusterHealth(verdict("n2").report(), List.of(verdict("n1").report(), accusing), nodes);
@@ -270,9 +283,10 @@ class HealthTrackerTest {
         assertThat(atN2.unhealthy()).isEmpty();
     }
 
-    @Test
-    void toleratesLongerStallsWhenSeveralDisksAreSlow() {
-        run(FOUND);
+    @ParameterizedTest
+    @ValueSource(ints = {FOUND, HealthTracker.WARM_UP_ROUNDS})
+    void toleratesLongerStallsWhenSeveralDisksAreSlow(int roundsSinceTheStart) {
+        run(roundsSinceTheStart);
         stall(2, "n1", "n2");
         stall(MIN_PATIENCE + 2, "n1");
 
@@ -297,6 +311,19 @@ class HealthTrackerTest {
         run(FOUND);
 
         assertThat(verdict("n2").cluster().unhealthy()).containsExactly("n1");
+    }
+
+    @Test
+    void learnsNoPatienceFromANodeThatHasJustStarted() {
+        run(HealthTracker.WARM_UP_ROUNDS);
+        trackers.remove("n2");
+        run(FOUND);
+        stall(2, "n1", "n2");
+        backlogs.put("n1", new Backlog(Work.DISK, "g1", 7));
+        run(MIN_PATIENCE + 1);
+
+        assertThat(verdict("n2").cluster().unhealthy()).containsExactly("n1");
+        assertThat(verdict("n3").cluster().unhealthy()).containsExactly("n1");
     }
 
     @Test
