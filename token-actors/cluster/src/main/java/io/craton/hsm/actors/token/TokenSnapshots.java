@@ -32,6 +32,9 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState>, AutoCloseable
     /** After this many writes, a snapshot needs only as much work as its head. It adds one commit to them. */
     static final int WRITES = 32;
 
+    /** Applications are waiting for the first writes of a new leader, so these need no snapshot for their number. */
+    static final int FIRST_WRITES = 4;
+
     private final SealedRecords records;
     private long workBytes;
     private int writes;
@@ -51,8 +54,9 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState>, AutoCloseable
         return TokenState.blank(slot, new Salt(Octets.wrap(salt)));
     }
 
-    /** Call for every event of the recovery. */
+    /** Call for every event of the recovery. It counts as a write, or frequent elections would put snapshots off. */
     void replayed(TokenState before, TokenEvent event) {
+        writes = Math.min(writes + 1, WRITES - FIRST_WRITES - 1);
         workBytes += work(before, event);
     }
 

@@ -52,6 +52,22 @@ class TokenSnapshotsTest {
     }
 
     @Test
+    void isDueSoonButNotAtOnceAfterManyEventsWereReplayed() {
+        TokenSnapshots snapshots = new TokenSnapshots(records("token"));
+        TokenState state = tokenWith(KeyStates.EMPTY);
+        TokenEvent event = new TokenEvent.PartsDestroyed(List.of(KEY));
+        List<AppliedEvent> events = List.of(new AppliedEvent(state, event, state));
+        for (int replayed = 0; replayed < 2 * TokenSnapshots.WRITES; replayed++) {
+            snapshots.replayed(state, event);
+        }
+
+        for (int write = 0; write < TokenSnapshots.FIRST_WRITES; write++) {
+            assertThat(snapshots.writing(events)).isFalse();
+        }
+        assertThat(snapshots.writing(events)).isTrue();
+    }
+
+    @Test
     void isDueAfterAFewSmallWrites() {
         TokenSnapshots snapshots = new TokenSnapshots(records("token"));
         TokenState state = tokenWith(KeyStates.EMPTY);
