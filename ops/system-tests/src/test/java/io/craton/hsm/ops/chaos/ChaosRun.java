@@ -212,6 +212,9 @@ final class ChaosRun {
         long start = System.nanoTime();
         fault.inject(injection);
         cluster.awaitServing();
+        if (probes != null && fault.damagesAFile()) {
+            injection.lastVictims().forEach(node -> Symptoms.awaitScrubbed(probes, node));
+        }
         injected.add(new InjectedFault(fault, start, System.nanoTime(), injection.lastVictims()));
         if (Collections.disjoint(before, cluster.processes())) {
             ChaosCluster.sleep(warmUp());

@@ -82,6 +82,10 @@ enum Fault {
                 .contains(this);
     }
 
+    boolean damagesAFile() {
+        return this == FLIPPED_BIT || this == TRUNCATED_FILE;
+    }
+
     /** Injects the fault, then undoes it. */
     void inject(Injection run) {
         ChaosCluster cluster = run.cluster();

@@ -18,6 +18,9 @@ final class Symptoms implements AutoCloseable {
     /** How long the alerts about the previous fault may take to end. */
     private static final Duration CLEARING = Duration.ofSeconds(60);
 
+    /** Covers a scrub, a second start, the copying of all replicas, and another scrub. */
+    private static final Duration SCRUBBING = Duration.ofMinutes(3);
+
     private static final Duration INTERVAL = Duration.ofMillis(700);
 
     @FunctionalInterface
@@ -52,6 +55,36 @@ final class Symptoms implements AutoCloseable {
                 throw new AssertionError("without a fault, n" + node + " still has " + left);
             }
         }
+    }
+
+    /** A node that has started with a damaged file may serve for a while, until its first scrub makes it start again. */
+    static void awaitScrubbed(Probes probes, int node) {
+        ChaosCluster.await(SCRUBBING, () -> isScrubbed(probes, node), "n" + node + " does not repair its files");
+    }
+
+    private static boolean isScrubbed(Probes probes, int node) {
+        try {
+            Thread.sleep(INTERVAL);
+            String metrics = probes.admin(node).get("/metrics").requireSuccess().body();
+            return storage(metrics, "scrub_passes_total") > 0
+                    && storage(metrics, "failed_replicas") == 0
+                    && storage(metrics, "rebuilding_replicas") == 0;
+        } catch (IOException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("interrupted", e);
+        }
+    }
+
+    /** NaN while the node does not have this metric. */
+    private static double storage(String metrics, String name) {
+        return Pattern.compile("(?m)^craton_storage_" + name + "(?:\\{.*})? (\\S+)$")
+                .matcher(metrics)
+                .results()
+                .mapToDouble(it -> Double.parseDouble(it.group(1)))
+                .findFirst()
+                .orElse(Double.NaN);
     }
 
     /** Waits until no node rebuilds a replica. Until then, the loss of a disk is not repaired. */
