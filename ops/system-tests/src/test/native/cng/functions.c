@@ -127,6 +127,22 @@ static void decrypts_what_openssl_encrypted(void) {
     OK(DeleteKey, provider, key, 0);
 }
 
+static void decrypts_the_longest_message_that_it_encrypts(void) {
+    BCRYPT_OAEP_PADDING_INFO oaep = {L"SHA256", NULL, 0};
+    const struct { void *info; DWORD flag, longest; } paddings[] = {{NULL, NCRYPT_PAD_PKCS1_FLAG, 245}, {&oaep, NCRYPT_PAD_OAEP_FLAG, 190}};
+    NCRYPT_KEY_HANDLE key = imported(NCRYPT_PKCS8_PRIVATE_KEY_BLOB, read_file("rsa.p8"), L"longest");
+    for (size_t i = 0; i < ARRAYSIZE(paddings); i++) {
+        struct bytes message = {.size = paddings[i].longest}, sealed = {0}, plain = {0};
+        memset(message.data, 0xff, sizeof message.data);
+        OK(Encrypt, provider, key, FROM(message), paddings[i].info, INTO(sealed), paddings[i].flag);
+        OK(Decrypt, provider, key, FROM(sealed), paddings[i].info, INTO(plain), paddings[i].flag);
+        HOLDS(are_equal(plain, message));
+        message.size++;
+        IS(NTE_BAD_DATA, Encrypt, provider, key, FROM(message), paddings[i].info, INTO(sealed), paddings[i].flag);
+    }
+    OK(DeleteKey, provider, key, 0);
+}
+
 static void imports_the_blobs_of_windows(void) {
     static const struct { const wchar_t *algorithm, *type; ULONG bits; } blobs[] = {
         {L"RSA", BCRYPT_RSAFULLPRIVATE_BLOB, 2048}, {L"RSA", BCRYPT_RSAPRIVATE_BLOB, 2048}, {L"ECDSA_P256", BCRYPT_ECCPRIVATE_BLOB, 256}};
@@ -297,6 +313,7 @@ void test_functions(void) {
     creates_an_rsa_key_and_signs();
     signs_with_each_curve();
     decrypts_what_openssl_encrypted();
+    decrypts_the_longest_message_that_it_encrypts();
     imports_the_blobs_of_windows();
     agrees_on_the_secret_of_openssl();
     gives_each_name_one_key();

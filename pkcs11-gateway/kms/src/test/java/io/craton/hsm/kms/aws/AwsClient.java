@@ -98,7 +98,7 @@ public record AwsClient(KmsFixture fixture, String application, String region, D
         return call("CreateKey", "").text("KeyId");
     }
 
-    String create(Object spec, Object usage) {
+    public String create(Object spec, Object usage) {
         return call("CreateKey", "'KeySpec':'%s','KeyUsage':'%s'", spec, usage).text("KeyId");
     }
 

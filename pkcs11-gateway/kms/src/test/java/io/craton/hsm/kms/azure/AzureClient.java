@@ -48,7 +48,7 @@ public record AzureClient(KmsFixture fixture, String credential, String host) {
         }
     }
 
-    static AzureClient of(KmsFixture fixture) {
+    public static AzureClient of(KmsFixture fixture) {
         return new AzureClient(fixture, KmsFixture.OWNER, HOST);
     }
 
@@ -74,7 +74,7 @@ public record AzureClient(KmsFixture fixture, String credential, String host) {
     }
 
     /** Returns the path of the new version. */
-    String create(String name, String members) {
+    public String create(String name, String members) {
         return send("POST /keys/" + name + "/create", "{" + members + "}").id();
     }
 
