@@ -263,7 +263,11 @@ class ConstraintsTest {
         Key key = generate(new KeyEdit.ImportOnly(true));
 
         assertViolates(() -> keys.rotation().rotate(key, WEEK, Staging.NEVER), KeyRefusal.IMPORT_ONLY);
-        assertViolates(() -> keys.rotation().schedule(key, WEEK, WEEK, WEEK, false), KeyRefusal.IMPORT_ONLY);
+        assertViolates(
+                () -> keys.change(
+                        KeyTarget.of(key),
+                        new KeyChange.SetSchedule(WEEK.toMillis(), WEEK.toMillis(), false, WEEK.toMillis())),
+                KeyRefusal.IMPORT_ONLY);
     }
 
     @Test

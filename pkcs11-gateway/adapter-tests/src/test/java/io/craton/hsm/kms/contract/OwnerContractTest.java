@@ -11,9 +11,11 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -143,7 +145,9 @@ class OwnerContractTest {
                     () -> operator.rename(other, name),
                     () -> operator.rotation().rotate(planted(), DAY, Staging.NEVER),
                     () -> operator.rotation().addVersion(planted(), value, DAY, Staging.NEVER),
-                    () -> operator.rotation().schedule(planted(), DAY, DAY, DAY, false));
+                    () -> operator.change(
+                            KeyTarget.of(planted()),
+                            new KeyChange.SetSchedule(DAY.toMillis(), DAY.toMillis(), false, DAY.toMillis())));
         }
 
         try (ReadableKey exported =

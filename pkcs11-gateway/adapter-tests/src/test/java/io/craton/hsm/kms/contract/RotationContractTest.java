@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.keys.KeyService;
@@ -126,7 +128,10 @@ class RotationContractTest {
                         .filter(this::rotates))
                 .isEmpty();
         Duration day = Duration.ofDays(1);
-        assertThatThrownBy(() -> fixture.keys().rotation().schedule(key(), day, day, day, false))
+        assertThatThrownBy(() -> fixture.keys()
+                        .change(
+                                KeyTarget.of(key()),
+                                new KeyChange.SetSchedule(day.toMillis(), day.toMillis(), false, day.toMillis())))
                 .hasMessage(KeyRefusal.FIXED_VALUE.text());
 
         assertThat(rotates(Interface.OPERATOR)).isTrue();

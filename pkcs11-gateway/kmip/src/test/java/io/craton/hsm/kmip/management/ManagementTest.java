@@ -4,13 +4,13 @@ import static io.craton.hsm.kmip.KmipClient.name;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
@@ -164,8 +164,13 @@ class ManagementTest {
         set(second, Tag.ROTATE_AUTOMATIC.of(false));
         assertThat(stored().schedule()).isEmpty();
 
-        keys.rotation()
-                .schedule(stored(), Duration.ofDays(30), Duration.ofDays(30), RotationSchedule.LONGEST_OVERLAP, false);
+        keys.change(
+                KeyTarget.of(stored()),
+                new KeyChange.SetSchedule(
+                        Duration.ofDays(30).toMillis(),
+                        RotationSchedule.LONGEST_OVERLAP.toMillis(),
+                        false,
+                        Duration.ofDays(30).toMillis()));
         assertThat(client.attributesOf(second).items()).contains(monthly);
         set(second, Tag.COMMENT.of("leaves the schedule alone"));
         assertThat(NamedKeys.periodOf(stored())).hasDays(30);

@@ -123,18 +123,6 @@ public final class KeyRotation {
         return key.inStage(Key.Stage.STAGED).orElseThrow(() -> TokenAccess.refusal(KeyRefusal.NOT_STAGED));
     }
 
-    /**
-     * Rotates the key regularly. This replaces an earlier schedule.
-     *
-     * @param first the time until the first rotation
-     * @param isStaged whether every new version waits for {@link #complete}
-     */
-    public Key schedule(Key key, Duration every, Duration first, Duration overlap, boolean isStaged) {
-        return access.change(
-                key.selected(),
-                new KeyChange.SetSchedule(every.toMillis(), overlap.toMillis(), isStaged, first.toMillis()));
-    }
-
     public Key unschedule(Key key) {
         Key changed = access.change(key.current().handle(), new KeyChange.RemoveSchedule());
         if (changed.schedule().isPresent()) {

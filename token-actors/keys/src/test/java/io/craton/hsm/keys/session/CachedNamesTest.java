@@ -14,8 +14,10 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -207,7 +209,9 @@ class CachedNamesTest {
 
         assertSeenAtOnce(
                 WEB,
-                () -> owner().rotation().schedule(web, month, month, DAY, false),
+                () -> owner().change(
+                                KeyTarget.of(web),
+                                new KeyChange.SetSchedule(month.toMillis(), DAY.toMillis(), false, month.toMillis())),
                 key -> key.schedule().isPresent());
         assertSeenAtOnce(
                 WEB,
