@@ -254,10 +254,6 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
     record ReplaceCertificates(
             SessionHandle session, KeyTarget target, List<Template> certificates, List<KeyChange> then)
             implements Changing {
-        public ReplaceCertificates(SessionHandle session, ObjectHandle key, List<Template> certificates) {
-            this(session, KeyTarget.of(key), certificates, List.of());
-        }
-
         @Override
         public KeyScope scope() {
             return KeyScope.of(session);

@@ -59,6 +59,8 @@ public enum KeyRefusal implements Reason.WithFault {
             + " the new version for their old data, and could decrypt it to wrong bytes. Give it an ID that they use, or"
             + " force the completion if no old data needs it."),
     NOT_A_RENEWAL("The new certificate cannot take the place of the valid one that the key has."),
+    CERTIFICATE_REPLACED(
+            "Another request has just changed the certificate of the key. Nothing was changed. Try again."),
     DISABLED("The key or secret is disabled. Enable it first."),
     DELETED("The key or secret is waiting for its deletion. Recover it, or cancel the deletion."),
     DEVICE_UNAVAILABLE(

@@ -203,7 +203,8 @@ class AwsRequestsTest {
             client.sign(signer, "ECDSA_SHA_256").ok();
         };
 
-        fixture.assertRequestsOnceCached(work, "Encrypt", "Encrypt", "Encrypt", "Encrypt", "Encrypt", "Decrypt", "Sign");
+        fixture.assertRequestsOnceCached(
+                work, "Encrypt", "Encrypt", "Encrypt", "Encrypt", "Encrypt", "Decrypt", "Sign");
     }
 
     private static String sts(AwsClient caller, String action) {

@@ -85,6 +85,7 @@ import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.ObjectRefusal;
 import io.craton.hsm.core.key.PinnedGrants;
 import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.SameCertificates;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.SecretChange;
@@ -573,6 +574,7 @@ public final class MessageRegistry {
             new Entry(1314, KeyReport.Added.class),
             new Entry(1315, KeyReport.Refused.class),
             new Entry(1316, ObjectName.class),
+            new Entry(1317, SameCertificates.class),
             new Entry(1340, PinnedGrants.class),
             new Entry(1341, KeyOrigin.class),
             new Entry(1342, KeyChange.Promote.class),

@@ -29,6 +29,7 @@ import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -381,7 +382,7 @@ class KeyRequestTest {
                 .put(AttributeType.VALUE, Octets.ofHex("3000"))
                 .build();
         return done(keys.ask(new KeyRequest.ReplaceCertificates(
-                        session, key.main().handle(), List.of(Template.of(certificate)))))
+                        session, KeyTarget.of(key), List.of(Template.of(certificate)), List.of())))
                 .objects()
                 .getFirst();
     }

@@ -64,6 +64,7 @@ import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.ObjectRefusal;
 import io.craton.hsm.core.key.PinnedGrants;
 import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.key.SameCertificates;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.SecretChange;
@@ -326,7 +327,8 @@ class TravellingMessagesTest {
                         KeyCreation.DEFAULT
                                 .followedBy(changes)
                                 .basedOn(CreationBasis.Relation.IMPORT, KeyTarget.of(OBJECT))),
-                new KeyCommand.ReplaceCertificates(REQUESTER, KeyTarget.of(OBJECT), objects)));
+                new KeyCommand.ReplaceCertificates(
+                        REQUESTER, KeyTarget.of(OBJECT).provided(new SameCertificates(List.of(OBJECT))), objects)));
         Stream.of(
                         new SecretChange.Write(Optional.of(3), List.of(), List.of(), changes),
                         new SecretChange.Configure(List.of(new KeyEdit.KeptVersions(2)), List.of(), true, List.of()),

@@ -9,6 +9,8 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.SameCertificates;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -118,10 +120,31 @@ public record KeyCertificates(KeyService keys) {
             throw Refusal.malformed("A chain has at most " + MAX_CHAIN
                     + " certificates for different keys, each followed by its issuer.");
         }
-        requireRenewal(version, List.of(chain.getFirst()));
-        List<Template> templates = new ArrayList<>(List.of(chain.getFirst().template(labelFor(version), version.id())));
-        templates.addAll(missingIssuers(key, chain));
-        replace(version, templates);
+        // Each refusal means that another request has succeeded. The deadline of the call ends the loop.
+        Key seen = key;
+        while (!renews(seen, chain)) {
+            seen = keys.find(version.handle());
+        }
+    }
+
+    /** False if another request has replaced the certificate since the key was read. */
+    private boolean renews(Key key, List<ParsedCertificate> chain) {
+        Key.Version version = key.selectedVersion();
+        try {
+            requireRenewal(version, List.of(chain.getFirst()));
+            List<Template> templates =
+                    new ArrayList<>(List.of(chain.getFirst().template(labelFor(version), version.id())));
+            templates.addAll(missingIssuers(key, chain));
+            replace(version, templates);
+            return true;
+        } catch (Refusal refusal) {
+            if (SameCertificates.as(version)
+                    .refusal(keys.find(version.handle()))
+                    .isEmpty()) {
+                throw refusal;
+            }
+            return false;
+        }
     }
 
     /**
@@ -169,10 +192,14 @@ public record KeyCertificates(KeyService keys) {
                 .findFirst();
     }
 
-    /** Replaces them in any case. Those for other public keys are stored as issuers. Returns the new handles. */
+    /**
+     * Replaces them, unless another request has done so since the version was read. Those for other public keys are
+     * stored as issuers. Returns the new handles.
+     */
     public List<ObjectHandle> replace(Key.Version version, List<Template> templates) {
+        KeyTarget target = KeyTarget.of(version.handle()).provided(SameCertificates.as(version));
         KeyChangeResult changed = keys.token()
-                .inSession(session -> new KeyRequest.ReplaceCertificates(session, version.handle(), templates));
+                .inSession(session -> new KeyRequest.ReplaceCertificates(session, target, templates, List.of()));
         return changed.objects().stream()
                 .filter(handle -> !version.handles().contains(handle))
                 .toList();

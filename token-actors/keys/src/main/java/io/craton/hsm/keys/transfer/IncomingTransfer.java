@@ -12,9 +12,9 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
-import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.object.AttributeType;
@@ -125,8 +125,9 @@ public final class IncomingTransfer {
             return new Stored(unwrap(keys.token(), transportKey, template, missing), false);
         }
         ObjectHandle key = known.orElseGet(() -> unwrap(keys.token(), transportKey, template, publicKeys));
+        Key.Version version = keys.find(key).selectedVersion();
         if (known.isPresent() && lacksCertificate) {
-            requireRenewal(keys, key, related);
+            requireRenewal(keys, version, related);
         }
         if (known.isPresent() && !publicKeys.isEmpty()) {
             new ObjectCreator(keys.token())
@@ -138,7 +139,7 @@ public final class IncomingTransfer {
                     .filter(IncomingTransfer::isCertificate)
                     .map(Template::of)
                     .toList();
-            keys.token().inSession(session -> new KeyRequest.ReplaceCertificates(session, key, certificates));
+            new KeyCertificates(keys).replace(version, certificates);
         }
         return new Stored(key, known.isPresent());
     }
@@ -154,13 +155,13 @@ public final class IncomingTransfer {
     }
 
     /** A transfer cannot be forced, so its refusal has no reason that would suggest that. */
-    private static void requireRenewal(KeyService keys, ObjectHandle key, List<Attributes> related) {
+    private static void requireRenewal(KeyService keys, Key.Version version, List<Attributes> related) {
         List<ParsedCertificate> next = related.stream()
                 .filter(IncomingTransfer::isCertificate)
                 .flatMap(it -> it.bytes(AttributeType.VALUE).flatMap(ParsedCertificate::parse).stream())
                 .toList();
         try {
-            new KeyCertificates(keys).requireRenewal(keys.find(key).selectedVersion(), next);
+            new KeyCertificates(keys).requireRenewal(version, next);
         } catch (Refusal refusal) {
             throw refusal.is(KeyRefusal.NOT_A_RENEWAL)
                     ? Refusal.conflict("The token has this key with a valid certificate, which the one in the transfer"

@@ -3,14 +3,23 @@ package io.craton.hsm.kms.vault.transit;
 import static io.craton.hsm.kms.vault.transit.TransitKeysTest.assertDenied;
 import static io.craton.hsm.kms.vault.transit.TransitKeysTest.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.tls.TestAuthority;
+import io.craton.hsm.keys.certificate.CertificateSigner;
+import io.craton.hsm.keys.certificate.CertificateText;
+import io.craton.hsm.keys.certificate.KeyCertificates;
+import io.craton.hsm.keys.certificate.ParsedCertificate;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.VaultClient;
 import io.craton.hsm.kms.vault.VaultClient.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,6 +99,37 @@ class TransitCertificatesTest {
 
         assertThat(vault.get("transit/keys/k").data().findValuesAsText("certificate_chain"))
                 .containsExactly("");
+    }
+
+    @Test
+    void keepsACertificateThatArrivesWhileAnotherRequestSelfSigns() throws Exception {
+        String issued = certificate();
+        Key withoutCertificate = fixture.keys().find(KeySelector.name("k"));
+        var signer = new CertificateSigner(fixture.keys(), withoutCertificate, "certificate", "CN=www", List.of());
+        set(vault, issued, 0).data();
+
+        assertThatThrownBy(() -> signer.selfSign(Duration.ofDays(1), false, false))
+                .hasMessageContaining("has just changed the certificate");
+
+        assertThat(vault.get("transit/keys/k").data().findValuesAsText("certificate_chain"))
+                .containsExactly(issued.strip());
+    }
+
+    @Test
+    void comparesAChainWithTheCertificateThatAnotherRequestHasJustStored() throws Exception {
+        String issued = certificate();
+        Key withoutCertificate = fixture.keys().find(KeySelector.name("k"));
+        var signer = new CertificateSigner(fixture.keys(), withoutCertificate, "certificate", "CN=www", List.of());
+        List<ParsedCertificate> selfSigned = List.of(signer.selfSigned(Duration.ofDays(1), false, false));
+        KeyCertificates certificates = new KeyCertificates(fixture.keys());
+        set(vault, issued, 0).data();
+
+        assertThatThrownBy(() -> certificates.replaceChain(withoutCertificate, selfSigned))
+                .hasMessageContaining("no renewal");
+        certificates.replaceChain(withoutCertificate, CertificateText.chain(issued));
+
+        assertThat(vault.get("transit/keys/k").data().findValuesAsText("certificate_chain"))
+                .containsExactly(issued.strip());
     }
 
     @Test

@@ -20,10 +20,8 @@ import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.VaultClient;
 import io.craton.hsm.kms.vault.VaultClient.Answer;
-import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** The life of a key through Transit. */
@@ -264,8 +262,10 @@ class TransitKeysTest {
         vault.post("transit/keys/k", "{'type':'ecdsa-p256'}").data();
         vault.post("transit/keys/k/rotate", "{}").data();
 
-        fixture.assertRequestsOnceCached(() -> vault.post("transit/keys/k/rotate", "{}").data(), "Rotate");
-        fixture.assertRequestsOnceCached(() -> vault.post("transit/keys/k", "{}").data(), "GenerateKey");
+        fixture.assertRequestsOnceCached(
+                () -> vault.post("transit/keys/k/rotate", "{}").data(), "Rotate");
+        fixture.assertRequestsOnceCached(
+                () -> vault.post("transit/keys/k", "{}").data(), "GenerateKey");
     }
 
     @Test
