@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.actors.admin.TokenManager;
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.actors.edge.TokenTraffic;
 import io.craton.hsm.audit.AuditTrail;
 import io.craton.hsm.audit.AuditedHsm;
 import io.craton.hsm.audit.KeyUseAuditMode;
@@ -246,6 +247,22 @@ public class KmsFixture {
                 .pollDelay(Duration.ZERO)
                 .pollInSameThread()
                 .untilAsserted(() -> assertThat(requestsOf(work)).containsExactly(types));
+    }
+
+    /**
+     * What a request costs an application that is at work. A new session and its token are checked once more when the
+     * node gets its first lease.
+     *
+     * @param read any request of that application that changes nothing
+     */
+    public TokenTraffic.Cost costAfter(Runnable read, Runnable request) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .untilAsserted(
+                        () -> assertThat(requestsOf(read)).doesNotContain("ListTokens", "GetSession", "GetToken"));
+        return node().costOf(request);
     }
 
     public InMemoryNode node() {

@@ -261,7 +261,7 @@ class AwsChangesTest {
     }
 
     private void assertOneCommand(Runnable request) {
-        var cost = fixture.node().costOf(request);
+        var cost = fixture.costAfter(() -> client.call("ListKeys", "").ok(), request);
         assertThat(cost.messages()).hasSize(1);
         assertThat(cost.commits()).as("commits").isOne();
     }

@@ -62,7 +62,8 @@ class AzureChangesTest {
 
     private Reply inOneCommand(String line, String body) {
         List<Reply> reply = new ArrayList<>();
-        TokenTraffic.Cost cost = fixture.node().costOf(() -> reply.add(client.send(line, body)));
+        TokenTraffic.Cost cost =
+                fixture.costAfter(() -> client.list("/keys"), () -> reply.add(client.send(line, body)));
         assertThat(cost.messages()).as(line).containsExactly("ChangeKey");
         assertThat(cost.commits()).as(line).isOne();
         return reply.getFirst();
@@ -74,7 +75,6 @@ class AzureChangesTest {
 
     @Test
     void createsADisabledItemAndUpdatesAnOldVersionInOneCommand() {
-        client.create("opens-the-session", "'kty':'oct'");
         Map.of("POST /keys/a/create", "'kty':'EC'", "PUT /keys/b", AES, "PUT /secrets/c", "'value':'x'")
                 .forEach((line, members) -> {
                     String body = "{" + members + "," + DISABLED + "}";
