@@ -3,6 +3,7 @@ package io.craton.hsm.raft.election;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -40,14 +41,23 @@ final class EarlyElection {
     /**
      * The first candidate is the voter whose name follows the leader's. Clients usually move to that node too.
      *
+     * @param last the voters that stand only after all others
      * @param isBehind whether a candidate has just shown a shorter log than this follower's, which ends its turn
      */
-    EarlyElection(Follower follower, String self, String leader, List<String> voters, Predicate<String> isBehind) {
-        Comparator<String> order = Comparator.<String, Boolean>comparing(name -> name.compareTo(leader) <= 0)
+    EarlyElection(
+            Follower follower,
+            String self,
+            String leader,
+            List<String> voters,
+            Set<String> last,
+            Predicate<String> isBehind) {
+        Comparator<String> order = Comparator.<String, Boolean>comparing(last::contains)
+                .thenComparing(name -> name.compareTo(leader) <= 0)
                 .thenComparing(Comparator.naturalOrder());
         this.follower = follower;
-        this.earlier =
-                voters.stream().filter(name -> order.compare(name, self) < 0).toList();
+        this.earlier = voters.stream()
+                .filter(name -> !name.equals(leader) && order.compare(name, self) < 0)
+                .toList();
         this.isBehind = isBehind;
     }
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -59,6 +60,7 @@ public final class LeaderWatch implements ServerInterceptor {
     private final AdaptiveTimeouts timeouts;
     private final Recoveries recoveries;
     private final Map<RaftGroupId, Replica> replicas = new ConcurrentHashMap<>();
+    private volatile Set<String> lastCandidates = Set.of();
 
     public LeaderWatch(ElectionTimeouts base, AdaptiveTimeouts timeouts, Recoveries recoveries) {
         this.base = base;
@@ -69,6 +71,10 @@ public final class LeaderWatch implements ServerInterceptor {
 
     public void add(GroupId group, RaftServer.Division division) {
         replicas.put(division.getMemberId().getGroupId(), new Replica(group, division));
+    }
+
+    public void standLast(Set<String> nodes) {
+        lastCandidates = Set.copyOf(nodes);
     }
 
     /** Call in every heartbeat interval. */
@@ -202,7 +208,12 @@ public final class LeaderWatch implements ServerInterceptor {
             EarlyElection.Follower follower =
                     FollowerControl.inTerm(division, term, () -> isRecent(vote, name -> !name.equals(leader)));
             return new EarlyElection(
-                    follower, division.getId().toString(), leader, voters, name -> isRecent(refused, name::equals));
+                    follower,
+                    division.getId().toString(),
+                    leader,
+                    voters,
+                    lastCandidates,
+                    name -> isRecent(refused, name::equals));
         }
 
         private boolean isRecent(@Nullable Vote latest, Predicate<String> isFor) {

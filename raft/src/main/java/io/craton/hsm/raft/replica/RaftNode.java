@@ -219,6 +219,11 @@ public final class RaftNode implements AutoCloseable {
         server.watch().depose(replica(group).raftGroup(), unhealthy);
     }
 
+    /** From now on, these nodes are the last candidates when a leader fails. Tell all nodes the same. */
+    public void standLast(Set<String> nodes) {
+        server.watch().standLast(nodes);
+    }
+
     /** The groups whose replica started empty, and does not count towards its quorum yet. */
     public List<GroupId> recovering() {
         return replicas.values().stream()

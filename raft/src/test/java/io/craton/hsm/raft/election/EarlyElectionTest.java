@@ -51,9 +51,10 @@ class EarlyElectionTest {
 
     private final Replica replica = new Replica();
     private final Set<String> behind = new HashSet<>();
+    private final Set<String> last = new HashSet<>();
 
     private EarlyElection on(String self) {
-        return new EarlyElection(replica, self, "n3", List.of("n5", "n1", "n3", "n2", "n4"), behind::contains);
+        return new EarlyElection(replica, self, "n3", List.of("n5", "n1", "n3", "n2", "n4"), last, behind::contains);
     }
 
     @ParameterizedTest
@@ -67,6 +68,14 @@ class EarlyElectionTest {
 
         election.afterExit(ofMillis(turnMillis));
         assertThat(replica.preVotes).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n5, 0", "n2, 100", "n4, 200", "n1, 300"})
+    void followersThatHaveJustStartedStandLast(String self, long turnMillis) {
+        last.addAll(List.of("n1", "n4"));
+
+        followersGrantVotesAtOnceAndStandInTurnAfterAnExit(self, turnMillis);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -84,6 +85,14 @@ public final class ClusterHealth {
     /** The voters that must not lead. They include those that are not running. */
     public List<String> unhealthy() {
         return unhealthy;
+    }
+
+    /** The voters that have just started. They take seconds longer to begin leading, so the others go first. */
+    public Set<String> warmingUp() {
+        return reports.values().stream()
+                .filter(HealthReport::isWarmingUp)
+                .map(HealthReport::node)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** The {@link #unhealthy} nodes that the others can replace in a group. A node that rebuilds its replica has no vote. */

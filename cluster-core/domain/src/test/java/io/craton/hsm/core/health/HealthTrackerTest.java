@@ -318,6 +318,7 @@ class HealthTrackerTest {
         run(HealthTracker.WARM_UP_ROUNDS);
         trackers.remove("n2");
         run(FOUND);
+        assertThat(verdicts.values()).allMatch(it -> it.cluster().warmingUp().equals(Set.of("n2")));
         stall(2, "n1", "n2");
         backlogs.put("n1", new Backlog(Work.DISK, "g1", 7));
         run(MIN_PATIENCE + 1);

@@ -63,6 +63,7 @@ final class HealthMonitor implements AutoCloseable {
             verdict = now;
             endedNanos = System.nanoTime();
             others.ifPresent(it -> it.send(now.report()));
+            raft.standLast(now.cluster().warmingUp());
             if (!now.cluster().unhealthy().isEmpty()) {
                 raft.groups().forEach(group -> raft.depose(group, now.cluster().replaceableIn(group.index())));
             }

@@ -12,6 +12,8 @@ import io.craton.hsm.raft.replica.RaftNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +78,7 @@ public final class LeadershipHandOver {
     /** Transfers all groups that this node leads to other nodes. Blocks for a few seconds at most. */
     public void all() {
         Set<String> excluded = excluded();
+        Set<String> warmingUp = health.get().cluster().warmingUp();
         List<GroupId> led = led();
         for (int attempt = 0; attempt < MAX_ATTEMPTS && !led.isEmpty(); attempt++) {
             List<CompletableFuture<Void>> transfers = new ArrayList<>();
@@ -86,14 +89,21 @@ public final class LeadershipHandOver {
                         .sorted()
                         .toList();
                 if (attempt < others.size()) {
-                    // Spread the groups over the other nodes.
-                    String to = others.get((group.index() + attempt) % others.size());
+                    String to = inTurn(group, others, warmingUp).get(attempt);
                     transfers.add(transfer(group, to, ATTEMPT_TIMEOUT).toCompletableFuture());
                 }
             }
             await(transfers);
             led = led();
         }
+    }
+
+    /** The order in which these nodes are offered a group. It spreads the groups over those that are not warming up. */
+    static List<String> inTurn(GroupId group, List<String> nodes, Set<String> warmingUp) {
+        List<String> order = new ArrayList<>(nodes);
+        Collections.rotate(order, -group.index());
+        order.sort(Comparator.comparing(warmingUp::contains));
+        return order;
     }
 
     /** The nodes that must not get this node's groups. */
