@@ -32,13 +32,15 @@ public final class ClusterHealth {
     private final Map<String, HealthReport> reports;
 
     private final int patience;
+    private final int linkPatience;
 
     /** The voters that make progress and exchange messages with this node. */
     private final List<String> witnesses;
 
     private final List<String> unhealthy;
 
-    ClusterHealth(HealthReport own, Collection<HealthReport> others, List<String> voters) {
+    /** @param longestSilence bounds the patience for links */
+    ClusterHealth(HealthReport own, Collection<HealthReport> others, List<String> voters, int longestSilence) {
         Map<String, HealthReport> byNode = new HashMap<>();
         others.forEach(report -> byNode.put(report.node(), report));
         byNode.put(own.node(), own);
@@ -46,6 +48,7 @@ public final class ClusterHealth {
         this.voters = List.copyOf(voters);
         this.reports = Map.copyOf(byNode);
         this.patience = sharedPatience(own, others, voters.size());
+        this.linkPatience = Math.min(patience, longestSilence);
         this.witnesses = voters.stream()
                 .filter(node -> isWorking(node) && isLinked(own.node(), node))
                 .toList();
@@ -72,14 +75,24 @@ public final class ClusterHealth {
                         .orElse(own.patience());
     }
 
-    /** The rounds after which a stall or a silence is a fault. */
+    /** The rounds after which a stall is a fault. */
     int patience() {
         return patience;
     }
 
-    /** Less than this counts as progress. The gap to {@link #patience} absorbs the differences between observers. */
+    /** The rounds after which a silence is a fault. */
+    int linkPatience() {
+        return linkPatience;
+    }
+
+    /** A shorter stall counts as progress. The gap to {@link #patience} absorbs the differences between observers. */
     int prompt() {
         return 2 * patience / 3;
+    }
+
+    /** The same for a silence. */
+    int linkPrompt() {
+        return 2 * linkPatience / 3;
     }
 
     /** The voters that must not lead. They include those that are not running. */
@@ -138,7 +151,7 @@ public final class ClusterHealth {
         return voters.stream()
                 .flatMap(from -> voters.stream().map(to -> new Link(from, to)))
                 .filter(link -> silences(link.from(), link.to()).findAny().isPresent())
-                .filter(link -> silences(link.from(), link.to()).allMatch(it -> it.rounds() < patience / 2))
+                .filter(link -> silences(link.from(), link.to()).allMatch(it -> it.rounds() < linkPatience / 2))
                 .toList();
     }
 
@@ -147,14 +160,14 @@ public final class ClusterHealth {
         return isBroken(own.node(), node);
     }
 
-    /** Whether this node has lost so many links that the rest is no majority. An election cannot fix that. */
+    /** Whether the nodes that this one still reaches are too few for a majority. An election cannot fix that. */
     boolean isCutOff() {
         return !isMajority(voters.stream().filter(node -> !hasLost(node)).count());
     }
 
-    /** The time after which a stall or a silence is a fault. */
-    public Duration limit() {
-        return HealthTracker.ROUND.multipliedBy(patience);
+    /** The time after which the node's stall is a fault, or its silence if it has not stalled. */
+    public Duration limit(String node) {
+        return HealthTracker.ROUND.multipliedBy(isStalled(node) ? patience : linkPatience);
     }
 
     /**
@@ -191,8 +204,8 @@ public final class ClusterHealth {
         List<String> lost = peers.stream().filter(peer -> isBroken(node, peer)).toList();
         List<Silence> silences =
                 lost.stream().flatMap(peer -> silences(node, peer)).toList();
-        boolean actor = silences.stream().anyMatch(it -> it.actorRounds() >= patience);
-        boolean raft = silences.stream().anyMatch(it -> it.raftRounds() >= patience);
+        boolean actor = silences.stream().anyMatch(it -> it.actorRounds() >= linkPatience);
+        boolean raft = silences.stream().anyMatch(it -> it.raftRounds() >= linkPatience);
         String ports = actor && raft ? "actor and Raft ports" : actor ? "actor port" : "Raft port";
         return lost.isEmpty()
                 ? Optional.empty()
@@ -204,7 +217,7 @@ public final class ClusterHealth {
         return witnesses.stream()
                 .allMatch(witness -> fresh(witness)
                         .flatMap(report -> report.silenceOf(node))
-                        .filter(it -> Math.min(it.actorRounds(), it.raftRounds()) >= prompt())
+                        .filter(it -> Math.min(it.actorRounds(), it.raftRounds()) >= linkPrompt())
                         .isPresent());
     }
 
@@ -235,12 +248,12 @@ public final class ClusterHealth {
     private boolean hears(String node, String peer) {
         return fresh(node)
                 .map(report -> report.silenceOf(peer).isPresent()
-                        && report.linkTo(peer).allMatch(it -> it.rounds() + age(own, report) < prompt()))
+                        && report.linkTo(peer).allMatch(it -> it.rounds() + age(own, report) < linkPrompt()))
                 .orElse(true);
     }
 
     private boolean isBroken(String a, String b) {
-        return silences(a, b).anyMatch(it -> it.rounds() >= patience);
+        return silences(a, b).anyMatch(it -> it.rounds() >= linkPatience);
     }
 
     private Stream<Silence> silences(String a, String b) {
@@ -250,7 +263,7 @@ public final class ClusterHealth {
     }
 
     private Optional<HealthReport> fresh(String node) {
-        return Optional.ofNullable(reports.get(node)).filter(report -> age(own, report) < prompt());
+        return Optional.ofNullable(reports.get(node)).filter(report -> age(own, report) < linkPrompt());
     }
 
     /** Reports arrive on the actor port. */

@@ -35,6 +35,12 @@ public final class HealthTracker {
     private static final int DECAY_ROUNDS = 4;
 
     /**
+     * The patience for links follows that for stalls by one round in this many, so that only lasting slowness raises
+     * it. The stalls that end with one fault must not hide the silence of the next.
+     */
+    private static final int RISE_ROUNDS = 16;
+
+    /**
      * A link is a reason to move the groups only after 5 s without a gap. While a node flaps, its connections come back
      * at different times.
      */
@@ -88,6 +94,7 @@ public final class HealthTracker {
     private Map<Link, Integer> linkRounds = Map.of();
     private int ownPatience = MIN_PATIENCE;
     private int sharedPatience = MIN_PATIENCE;
+    private int linkPatience = MIN_PATIENCE;
     private int faultyRounds;
     private int outreachedRounds;
     private long rounds;
@@ -114,8 +121,10 @@ public final class HealthTracker {
                 ownPatience,
                 ++rounds <= WARM_UP_ROUNDS,
                 seen.rebuilding());
-        ClusterHealth cluster = new ClusterHealth(report, reports.values(), seen.voters());
+        int longestSilence = Math.max(linkPatience + (rounds % RISE_ROUNDS == 0 ? 1 : 0), forLoad(seen));
+        ClusterHealth cluster = new ClusterHealth(report, reports.values(), seen.voters(), longestSilence);
         sharedPatience = cluster.patience();
+        linkPatience = cluster.linkPatience();
         isCutOff = cluster.isCutOff();
         return new Verdict(
                 report, cluster, fault(cluster, seen.leaders()), successor(cluster), fit(cluster, seen.voters()));
@@ -185,9 +194,9 @@ public final class HealthTracker {
     }
 
     /**
-     * A stall that ends was slowness, unless the node was cut off. It can at most double the patience, so that a long fault is soon forgotten. The
-     * patience does not fall while another node has such a stall: work that is slow on every leader then finishes after
-     * a few elections. It also stays above the limit for heartbeats, which follows the load of the processor.
+     * A stall that ends was slowness, unless the node was cut off. It can at most double the patience, so that a long
+     * fault is soon forgotten. The patience does not fall while another node has such a stall: work that is slow on
+     * every leader then finishes after a few elections.
      */
     private void adaptTimeout(int endedStall, Observation seen) {
         boolean isCalm = seen.reports().stream()
@@ -195,8 +204,13 @@ public final class HealthTracker {
                 .noneMatch(length -> length > 1 && length < MAX_PATIENCE);
         int decayed = isCalm && ++calmRounds % DECAY_ROUNDS == 0 ? ownPatience - 1 : ownPatience;
         int forStall = Math.min(PATIENCE_PER_STALL * endedStall, 2 * sharedPatience);
-        long forLoad = seen.silenceLimit().multipliedBy(3).dividedBy(ROUND.multipliedBy(2));
-        ownPatience = Math.clamp(Math.max(Math.max(decayed, forStall), forLoad), MIN_PATIENCE, MAX_PATIENCE);
+        ownPatience = Math.clamp(Math.max(decayed, forStall), forLoad(seen), MAX_PATIENCE);
+    }
+
+    /** The least patience. It stays above the limit for heartbeats, which follows the load of the processor. */
+    private static int forLoad(Observation seen) {
+        long rounds = seen.silenceLimit().multipliedBy(3).dividedBy(ROUND.multipliedBy(2));
+        return Math.clamp(rounds, MIN_PATIENCE, MAX_PATIENCE);
     }
 
     /**
@@ -223,7 +237,7 @@ public final class HealthTracker {
                 .filter(link -> linkRounds.getOrDefault(link, 0) >= STEADY_ROUNDS)
                 .collect(Collectors.toSet()));
         outreachedRounds = count(outreachedRounds, better.isPresent());
-        return better.filter(_ -> outreachedRounds >= cluster.prompt() / 2);
+        return better.filter(_ -> outreachedRounds >= cluster.linkPrompt() / 2);
     }
 
     private Set<String> fit(ClusterHealth cluster, List<String> voters) {

@@ -277,8 +277,8 @@ class HealthTrackerTest {
         HealthReport accusing = new HealthReport(
                 "n3", honest.silences(), honest.unheard(), List.of(), List.of("n1"), MIN_PATIENCE, false, List.of());
 
-        ClusterHealth atN2 =
-                new ClusterHealth(verdict("n2").report(), List.of(verdict("n1").report(), accusing), nodes);
+        ClusterHealth atN2 = new ClusterHealth(
+                verdict("n2").report(), List.of(verdict("n1").report(), accusing), nodes, MIN_PATIENCE);
 
         assertThat(atN2.unhealthy()).isEmpty();
     }
@@ -335,6 +335,39 @@ class HealthTrackerTest {
         run(FOUND);
 
         assertThat(verdict("n1").cluster().unhealthy()).containsExactly("n3");
+    }
+
+    @Test
+    void findsASilentNodeAsSoonJustAfterAllDisksHaveStalled() {
+        run(FOUND);
+        stall(MINUTE, "n1", "n2", "n3");
+        lostOnActorPort = (from, to) -> from.equals("n1") || to.equals("n1");
+        run(FOUND);
+
+        assertThat(verdict("n2").cluster().unhealthy()).containsExactly("n1");
+        assertThat(verdict("n3").cluster().unhealthy()).containsExactly("n1");
+    }
+
+    @Test
+    void toleratesLongerSilencesWhenDisksStaySlow() {
+        for (int round = 0; round < MINUTE; round += 5) {
+            stall(3, "n1", "n2", "n3");
+        }
+        lostOnActorPort = (from, _) -> from.equals("n1");
+        run(FOUND);
+
+        assertThat(everUnhealthy).isEmpty();
+    }
+
+    @Test
+    void toleratesLongerSilencesOnOverloadedMachines() {
+        run(FOUND);
+        silenceLimit = Duration.ofSeconds(2);
+        run(2);
+        lostOnActorPort = (from, _) -> from.equals("n1");
+        run(FOUND);
+
+        assertThat(everUnhealthy).isEmpty();
     }
 
     @Test

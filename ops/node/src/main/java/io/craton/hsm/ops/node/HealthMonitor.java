@@ -106,7 +106,7 @@ final class HealthMonitor implements AutoCloseable {
                         "{} must not lead: {}; the limit is {} ms",
                         node,
                         now.cluster().symptom(node).orElse("it does not respond"),
-                        now.cluster().limit().toMillis());
+                        now.cluster().limit(node).toMillis());
             }
         }
         if (!now.fault().equals(before.fault())) {
