@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  */
 public final class Revocations {
     /** The timer runs only while a revocation is unsettled. */
-    private static final Duration TICK = Duration.ofMillis(50);
+    private static final Duration TICK = Duration.ofMillis(20);
 
     private static final long RESEND_NANOS = 200_000_000L;
 

@@ -9,7 +9,7 @@ public final class LeaseDurations {
      * continue through an election and the recovery of the token (about a second). It is short enough that a
      * revocation takes less than two seconds after a node is cut off.
      */
-    public static final Duration DURATION = Duration.ofMillis(1_600);
+    public static final Duration DURATION = Duration.ofMillis(1_500);
 
     /**
      * The duration that the leader assumes: 5% more than the holder's, so that the holder's lease ends first even if
@@ -19,7 +19,7 @@ public final class LeaseDurations {
     static final Duration GRANTED = DURATION.plus(DURATION.dividedBy(20));
 
     /** The renewal interval. A lease has at least 1.2 s left when the leader fails. */
-    public static final Duration RENEWAL = Duration.ofMillis(400);
+    public static final Duration RENEWAL = Duration.ofMillis(300);
 
     /**
      * The duration of a search lease. It is short because a new leader waits this long before it changes an object or

@@ -19,7 +19,7 @@ record AvailabilityCheck(Duration recovery, List<String> misses) {
     /** A node that answers faster than this counts as serving. */
     static final Duration SLOW = Duration.ofSeconds(1);
 
-    /** The longest wait after the recovery. A revocation may have to wait 1.7 s for the lease of a sick node. */
+    /** The longest wait after the recovery. A revocation may have to wait 1.6 s for the lease of a sick node. */
     static final Duration LATER_WAIT = Duration.ofSeconds(3);
 
     /**
