@@ -2,6 +2,7 @@ package io.craton.hsm.ops.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.ops.chaos.ChaosClients.Token;
 import io.craton.hsm.ops.chaos.Endpoint.Reply;
@@ -36,12 +37,16 @@ final class ApprovedSigners implements AutoCloseable {
     private static final int USES = 3;
     private static final Token TOKEN = Token.APPROVED;
     private static final String KEY = "/kms/v1/tokens/" + TOKEN + "/keys/release";
+    private static final String APPROVALS = "/api/v1/approvals";
 
     /** Under faults, the clients begin in groups, so that a right is still in use when a fault strikes. */
     private static final int GROUPS = 6;
 
     private static final Duration GROUP_INTERVAL = Duration.ofMillis(700);
     private static final Duration PERIOD = Duration.ofSeconds(20);
+
+    /** Longer than any fault keeps all nodes from serving. */
+    private static final Duration LONGEST_GAP = Duration.ofMinutes(4);
 
     private final ChaosCluster cluster;
     private final HttpClient anonymous;
@@ -53,6 +58,7 @@ final class ApprovedSigners implements AutoCloseable {
     private final List<String> violations = new CopyOnWriteArrayList<>();
     private final Thread rounds = Thread.ofVirtual().unstarted(this::repeat);
     private int round;
+    private volatile long finishedNanos = System.nanoTime();
 
     private ApprovedSigners(ChaosCluster cluster) {
         this.cluster = cluster;
@@ -82,17 +88,48 @@ final class ApprovedSigners implements AutoCloseable {
 
     private void repeat() {
         try {
+            boolean hasFailed = false;
             while (true) {
                 Thread.sleep(ChaosClients.Work.LIGHT);
                 try {
+                    if (hasFailed) {
+                        denyOpenRequests();
+                    }
                     signatures.add(round(GROUPS));
+                    noteGap();
+                    hasFailed = false;
                 } catch (IOException e) {
+                    hasFailed = true;
                     cluster.logs().append("probes.log", Instant.now() + " round " + round + " on approval: " + e);
                 }
             }
         } catch (InterruptedException e) {
             // finished
         }
+    }
+
+    /** A round that fails can leave its request open for a day, and an application may have only a few. */
+    private void denyOpenRequests() throws IOException, InterruptedException {
+        Endpoint admin = admin(ThreadLocalRandom.current().nextInt(CLIENTS));
+        for (JsonNode request : admin.get(APPROVALS).requireSuccess().json().required("approvals")) {
+            if (request.required("open").asBoolean()) {
+                decide(admin, request.required("approval").asText(), "deny");
+            }
+        }
+    }
+
+    private static void decide(Endpoint admin, String id, String decision) throws IOException, InterruptedException {
+        admin.send(admin.request("POST", APPROVALS + "/" + id + "/" + decision, "{}"))
+                .requireSuccess();
+    }
+
+    private void noteGap() {
+        long now = System.nanoTime();
+        Duration gap = Duration.ofNanos(now - finishedNanos);
+        if (gap.compareTo(LONGEST_GAP) > 0) {
+            violations.add("no round has finished for " + gap.toSeconds() + " s; see probes.log");
+        }
+        finishedNanos = now;
     }
 
     /** Returns how many clients have received a signature. */
@@ -106,9 +143,7 @@ final class ApprovedSigners implements AutoCloseable {
                 .json()
                 .required("id")
                 .asText();
-        Endpoint admin = new Endpoint(approver, kms(round + 1).host(), Operators.ADMIN_PORT);
-        admin.send(admin.request("POST", "/api/v1/approvals/" + id + "/approve", "{}"))
-                .requireSuccess();
+        decide(admin(round + 1), id, "approve");
         List<Callable<List<Reply>>> clients = IntStream.range(0, CLIENTS)
                 .<Callable<List<Reply>>>mapToObj(client -> () -> {
                     Thread.sleep(GROUP_INTERVAL.multipliedBy(
@@ -131,6 +166,10 @@ final class ApprovedSigners implements AutoCloseable {
                 anonymous, cluster.network().address(1 + turn % cluster.all().size()), Operators.KMS_PORT);
     }
 
+    private Endpoint admin(int turn) {
+        return new Endpoint(approver, kms(turn).host(), Operators.ADMIN_PORT);
+    }
+
     private Endpoint.Reply bearing(Endpoint kms, String path, String json) throws IOException, InterruptedException {
         return kms.send(kms.request("POST", path, json).header("Authorization", "Bearer " + apiToken));
     }
@@ -149,9 +188,10 @@ final class ApprovedSigners implements AutoCloseable {
         };
     }
 
-    /** Fails if a right has allowed too many signatures, or has counted a repetition. */
+    /** Fails if a right has allowed too many signatures or has counted a repetition, or if the rounds have stopped. */
     void finish() {
         rounds.interrupt();
+        noteGap();
         System.out.println("rights for three signatures, by signatures made: "
                 + signatures.stream().collect(Collectors.groupingBy(it -> it, TreeMap::new, Collectors.counting())));
         assertThat(violations).as("approved uses").isEmpty();

@@ -160,11 +160,9 @@ enum Fault {
         AtomicLong repaired = new AtomicLong();
         run.whileSick(
                 node,
-                () -> run.outage(cluster.allExcept(node), Injection.RECOVERY_AFTER_CUT, () -> {
-                    filter(
-                            cluster,
-                            Duration.ofMillis(random.nextInt(400, 2_500)),
-                            () -> cluster.network().isolate(node));
+                () -> run.cutOff(node, () -> {
+                    ChaosCluster.sleep(Duration.ofMillis(random.nextInt(400, 2_500)));
+                    cluster.network().heal();
                     repaired.set(System.nanoTime());
                     ChaosCluster.sleep(Duration.ofMillis(random.nextInt(300, 1_000)));
                 }));
@@ -181,11 +179,9 @@ enum Fault {
     }
 
     private static void cut(Injection run, int node, Runnable meanwhile) {
-        ChaosCluster cluster = run.cluster();
-        run.outage(cluster.allExcept(node), Injection.RECOVERY_AFTER_CUT, () -> {
-            cluster.network().isolate(node);
+        run.cutOff(node, () -> {
             meanwhile.run();
-            cluster.network().heal();
+            run.cluster().network().heal();
         });
         run.awaitLinks(System.nanoTime());
     }

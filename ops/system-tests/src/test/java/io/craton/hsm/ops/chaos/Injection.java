@@ -17,7 +17,7 @@ final class Injection {
     static final Duration RECOVERY = Duration.ofSeconds(5);
 
     /** The same for each flap of a link, and for each of two cuts. */
-    static final Duration RECOVERY_AFTER_CUT = Duration.ofSeconds(2);
+    private static final Duration RECOVERY_AFTER_CUT = Duration.ofSeconds(2);
 
     /** Added to the limit for links: a reset, the handshakes of TCP and TLS, and the first message. */
     private static final int LINK_ROUND_TRIPS = 4;
@@ -152,6 +152,12 @@ final class Injection {
     /** How long the links took after each repair. */
     List<Duration> linkRecoveries() {
         return repairs.stream().map(Links.Recovery::time).toList();
+    }
+
+    /** Cuts a node off. That takes a command on each node, and the time counts from the last one. */
+    void cutOff(int node, Runnable untilRepaired) {
+        cluster.network().isolate(node);
+        outage(cluster.allExcept(node), RECOVERY_AFTER_CUT, untilRepaired);
     }
 
     void outage(List<Integer> healthy, Duration limit, Runnable fault) {

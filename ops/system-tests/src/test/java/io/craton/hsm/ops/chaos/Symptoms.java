@@ -29,6 +29,11 @@ final class Symptoms implements AutoCloseable {
         String look() throws IOException, InterruptedException;
     }
 
+    @FunctionalInterface
+    private interface Condition {
+        boolean holds() throws IOException, InterruptedException;
+    }
+
     private final Probes probes;
     private final List<Thread> watchers = new ArrayList<>();
 
@@ -59,22 +64,15 @@ final class Symptoms implements AutoCloseable {
 
     /** A node that has started with a damaged file may serve for a while, until its first scrub makes it start again. */
     static void awaitScrubbed(Probes probes, int node) {
-        ChaosCluster.await(SCRUBBING, () -> isScrubbed(probes, node), "n" + node + " does not repair its files");
+        await(SCRUBBING, () -> isScrubbed(probes, node), "n" + node + " does not repair its files");
     }
 
-    private static boolean isScrubbed(Probes probes, int node) {
-        try {
-            Thread.sleep(INTERVAL);
-            String metrics = probes.admin(node).get("/metrics").requireSuccess().body();
-            return storage(metrics, "scrub_passes_total") > 0
-                    && storage(metrics, "failed_replicas") == 0
-                    && storage(metrics, "rebuilding_replicas") == 0;
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted", e);
-        }
+    private static boolean isScrubbed(Probes probes, int node) throws IOException, InterruptedException {
+        Thread.sleep(INTERVAL);
+        String metrics = probes.admin(node).get("/metrics").requireSuccess().body();
+        return storage(metrics, "scrub_passes_total") > 0
+                && storage(metrics, "failed_replicas") == 0
+                && storage(metrics, "rebuilding_replicas") == 0;
     }
 
     /** NaN while the node does not have this metric. */
@@ -89,16 +87,24 @@ final class Symptoms implements AutoCloseable {
 
     /** Waits until no node rebuilds a replica. Until then, the loss of a disk is not repaired. */
     static void awaitRebuilt(Probes probes, int asked) {
-        ChaosCluster.await(CLEARING, () -> isRebuilt(probes, asked), "a node does not rebuild its replicas");
+        await(CLEARING, () -> isRebuilt(probes, asked), "a node does not rebuild its replicas");
     }
 
-    private static boolean isRebuilt(Probes probes, int asked) {
+    private static boolean isRebuilt(Probes probes, int asked) throws IOException, InterruptedException {
+        JsonNode cluster =
+                probes.admin(asked).get("/api/v1/cluster").requireSuccess().json();
+        return cluster.required("nodes")
+                .valueStream()
+                .noneMatch(node -> node.required("recovering").asBoolean());
+    }
+
+    private static void await(Duration limit, Condition condition, String failure) {
+        ChaosCluster.await(limit, () -> holds(condition), failure);
+    }
+
+    private static boolean holds(Condition condition) {
         try {
-            JsonNode cluster =
-                    probes.admin(asked).get("/api/v1/cluster").requireSuccess().json();
-            return cluster.required("nodes")
-                    .valueStream()
-                    .noneMatch(node -> node.required("recovering").asBoolean());
+            return condition.holds();
         } catch (IOException e) {
             return false;
         } catch (InterruptedException e) {
