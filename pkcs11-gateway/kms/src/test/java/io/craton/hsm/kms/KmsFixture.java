@@ -242,11 +242,15 @@ public class KmsFixture {
 
     /** Repeats the work until it sends just these requests. Nothing is cached while the node has no lease. */
     public void assertRequestsOnceCached(Runnable work, String... types) {
+        repeatUntilPassed(() -> assertThat(requestsOf(work)).containsExactly(types));
+    }
+
+    private static void repeatUntilPassed(Runnable assertion) {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
                 .pollDelay(Duration.ZERO)
                 .pollInSameThread()
-                .untilAsserted(() -> assertThat(requestsOf(work)).containsExactly(types));
+                .untilAsserted(assertion::run);
     }
 
     /**
@@ -256,12 +260,7 @@ public class KmsFixture {
      * @param read any request of that application that changes nothing
      */
     public TokenTraffic.Cost costAfter(Runnable read, Runnable request) {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .pollDelay(Duration.ZERO)
-                .pollInSameThread()
-                .untilAsserted(
-                        () -> assertThat(requestsOf(read)).doesNotContain("ListTokens", "GetSession", "GetToken"));
+        repeatUntilPassed(() -> assertThat(requestsOf(read)).doesNotContain("ListTokens", "GetSession", "GetToken"));
         return node().costOf(request);
     }
 

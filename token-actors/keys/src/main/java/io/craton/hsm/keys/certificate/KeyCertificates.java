@@ -120,31 +120,27 @@ public record KeyCertificates(KeyService keys) {
             throw Refusal.malformed("A chain has at most " + MAX_CHAIN
                     + " certificates for different keys, each followed by its issuer.");
         }
-        // Each refusal means that another request has succeeded. The deadline of the call ends the loop.
-        Key seen = key;
-        while (!renews(seen, chain)) {
-            seen = keys.find(version.handle());
+        // It repeats only after another request has replaced the certificate. The deadline of the call ends the loop.
+        for (Key seen = key; ; ) {
+            try {
+                renew(seen, chain);
+                return;
+            } catch (Refusal refusal) {
+                SameCertificates asSeen = SameCertificates.as(seen.selectedVersion());
+                seen = keys.find(version.handle());
+                if (asSeen.refusal(seen).isEmpty()) {
+                    throw refusal;
+                }
+            }
         }
     }
 
-    /** False if another request has replaced the certificate since the key was read. */
-    private boolean renews(Key key, List<ParsedCertificate> chain) {
+    private void renew(Key key, List<ParsedCertificate> chain) {
         Key.Version version = key.selectedVersion();
-        try {
-            requireRenewal(version, List.of(chain.getFirst()));
-            List<Template> templates =
-                    new ArrayList<>(List.of(chain.getFirst().template(labelFor(version), version.id())));
-            templates.addAll(missingIssuers(key, chain));
-            replace(version, templates);
-            return true;
-        } catch (Refusal refusal) {
-            if (SameCertificates.as(version)
-                    .refusal(keys.find(version.handle()))
-                    .isEmpty()) {
-                throw refusal;
-            }
-            return false;
-        }
+        requireRenewal(version, List.of(chain.getFirst()));
+        List<Template> templates = new ArrayList<>(List.of(chain.getFirst().template(labelFor(version), version.id())));
+        templates.addAll(missingIssuers(key, chain));
+        replace(version, templates);
     }
 
     /**
