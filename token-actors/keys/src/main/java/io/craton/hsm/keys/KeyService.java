@@ -387,6 +387,6 @@ public final class KeyService {
                 .filter(it -> !kept.isEmpty() && !kept.contains(it) && it.isAllowedBy(key))
                 .forEach(it -> it.put(changes, key.objectClass().orElseThrow(), false));
         return token.create(
-                name, KeyCreation.DEFAULT, session -> new KeyRequest.Adopt(session, label, id, changes.build()));
+                name, KeyCreation.DEFAULT, new KeyRequest.Adopt(token.session(), label, id, changes.build()));
     }
 }

@@ -76,7 +76,7 @@ class KeyCommandsTest {
                 .createKey(
                         "k",
                         KeyCreation.DEFAULT.followedBy(List.of(DISABLE)),
-                        session -> new HsmRequest.GenerateKey(session, spec.mechanism(), template));
+                        new HsmRequest.GenerateKey(service.token().asUser(), spec.mechanism(), template));
     }
 
     private <T> List<T> atOnce(IntFunction<T> request) throws InterruptedException {

@@ -208,10 +208,11 @@ public final class TokenEventCodec {
     }
 
     private static TokenObjectsCreatedProto.Builder proto(TokenEvent.ObjectsCreated it) {
-        return TokenObjectsCreatedProto.newBuilder()
+        TokenObjectsCreatedProto.Builder proto = TokenObjectsCreatedProto.newBuilder()
                 .setBy(UsageRecords.write(it.by()))
-                .setCause(write(it.cause()))
                 .addAllObjects(it.objects().stream().map(SharedRecords::write).toList());
+        it.cause().ifPresent(cause -> proto.setCause(write(cause)));
+        return proto;
     }
 
     private static TokenResealedProto.Builder proto(TokenEvent.Resealed it) {
@@ -408,7 +409,9 @@ public final class TokenEventCodec {
     private static TokenEvent event(TokenObjectsCreatedProto it) {
         Check.known(it);
         return new TokenEvent.ObjectsCreated(
-                read(it.getCause()), SharedRecords.readAll(it.getObjectsList()), UsageRecords.read(it.getBy()));
+                it.hasCause() ? Optional.of(read(it.getCause())) : Optional.empty(),
+                SharedRecords.readAll(it.getObjectsList()),
+                UsageRecords.read(it.getBy()));
     }
 
     private static TokenEvent event(TokenObjectChangedProto it) {

@@ -57,7 +57,7 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
      * has the new key.
      */
     interface Creating<R> {
-        /** Empty for the objects of PKCS#11. */
+        /** Empty for the objects of PKCS#11, which need a session. */
         Optional<KeyCreation> creation();
 
         /** The same request with this {@link #creation}. It shares the secrets of this one. */
@@ -146,15 +146,19 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
 
     // Objects
 
-    record CreateObject(SessionHandle session, Template template, Optional<KeyCreation> creation)
+    record CreateObject(KeyScope scope, Template template, Optional<KeyCreation> creation)
             implements HsmRequest<ObjectHandle>, Creating<ObjectHandle> {
+        public CreateObject(KeyScope scope, Template template) {
+            this(scope, template, Optional.empty());
+        }
+
         public CreateObject(SessionHandle session, Template template) {
-            this(session, template, Optional.empty());
+            this(KeyScope.of(session), template);
         }
 
         @Override
         public CreateObject asKey(KeyCreation given) {
-            return new CreateObject(session, template, Optional.of(given));
+            return new CreateObject(scope, template, Optional.of(given));
         }
 
         @Override
@@ -168,18 +172,22 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
      *
      * @param templates 1 to {@link #MAX_OBJECTS}, each with CKA_TOKEN true
      */
-    record CreateObjects(SessionHandle session, List<Template> templates, Optional<KeyCreation> creation)
+    record CreateObjects(KeyScope scope, List<Template> templates, Optional<KeyCreation> creation)
             implements HsmRequest<List<ObjectHandle>>, Creating<List<ObjectHandle>> {
         /** The audit record names every object. */
         public static final int MAX_OBJECTS = ObjectName.MAX_PER_REQUEST;
 
+        public CreateObjects(KeyScope scope, List<Template> templates) {
+            this(scope, templates, Optional.empty());
+        }
+
         public CreateObjects(SessionHandle session, List<Template> templates) {
-            this(session, templates, Optional.empty());
+            this(KeyScope.of(session), templates);
         }
 
         @Override
         public CreateObjects asKey(KeyCreation given) {
-            return new CreateObjects(session, templates, Optional.of(given));
+            return new CreateObjects(scope, templates, Optional.of(given));
         }
 
         @Override
@@ -189,7 +197,7 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
     }
 
     /** Validates a template as {@link CreateObject} does, and returns the attributes that the object would have. */
-    record CheckObject(SessionHandle session, Template template) implements HsmRequest<Attributes> {
+    record CheckObject(KeyScope scope, Template template) implements HsmRequest<Attributes> {
         @Override
         public void close() {
             template.close();
@@ -253,15 +261,19 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
 
     // Key management
 
-    record GenerateKey(SessionHandle session, Mechanism mechanism, Template template, Optional<KeyCreation> creation)
+    record GenerateKey(KeyScope scope, Mechanism mechanism, Template template, Optional<KeyCreation> creation)
             implements HsmRequest<ObjectHandle>, Creating<ObjectHandle> {
+        public GenerateKey(KeyScope scope, Mechanism mechanism, Template template) {
+            this(scope, mechanism, template, Optional.empty());
+        }
+
         public GenerateKey(SessionHandle session, Mechanism mechanism, Template template) {
-            this(session, mechanism, template, Optional.empty());
+            this(KeyScope.of(session), mechanism, template);
         }
 
         @Override
         public GenerateKey asKey(KeyCreation given) {
-            return new GenerateKey(session, mechanism, template, Optional.of(given));
+            return new GenerateKey(scope, mechanism, template, Optional.of(given));
         }
 
         @Override
@@ -285,7 +297,7 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
     }
 
     record GenerateKeyPair(
-            SessionHandle session,
+            KeyScope scope,
             Mechanism mechanism,
             Template publicTemplate,
             Template privateTemplate,
@@ -293,12 +305,16 @@ public sealed interface HsmRequest<R> extends AutoCloseable {
             implements HsmRequest<KeyPairHandles>, Creating<KeyPairHandles> {
         public GenerateKeyPair(
                 SessionHandle session, Mechanism mechanism, Template publicTemplate, Template privateTemplate) {
-            this(session, mechanism, publicTemplate, privateTemplate, Optional.empty());
+            this(KeyScope.of(session), mechanism, publicTemplate, privateTemplate);
+        }
+
+        public GenerateKeyPair(KeyScope scope, Mechanism mechanism, Template publicTemplate, Template privateTemplate) {
+            this(scope, mechanism, publicTemplate, privateTemplate, Optional.empty());
         }
 
         @Override
         public GenerateKeyPair asKey(KeyCreation given) {
-            return new GenerateKeyPair(session, mechanism, publicTemplate, privateTemplate, Optional.of(given));
+            return new GenerateKeyPair(scope, mechanism, publicTemplate, privateTemplate, Optional.of(given));
         }
 
         @Override

@@ -99,8 +99,8 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
     record ReadLimits(KeyScope scope, ObjectHandle part) implements KeyRequest<LimitStatus> {}
 
     /**
-     * Answered when the change is in force on every node. Without a session, an operator can only change the state and
-     * the limits.
+     * Answered when the change is in force on every node. Unless it {@linkplain KeyScope#canBeUser is the user}, an
+     * operator can only change the state and the limits.
      */
     record Change(KeyScope scope, KeyTarget target, KeyChange change) implements Changing {
         public Change(KeyScope scope, ObjectHandle key, KeyChange change) {
@@ -109,36 +109,22 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
     }
 
     /** @param object the data object that the change may store, with the label that a new secret gets */
-    record ChangeSecret(SessionHandle session, KeyTarget target, SecretChange change, Attributes object)
-            implements Changing {
-        @Override
-        public KeyScope scope() {
-            return KeyScope.of(session);
-        }
-    }
+    record ChangeSecret(KeyScope scope, KeyTarget target, SecretChange change, Attributes object) implements Changing {}
 
     /**
      * A request that adds a version to a key. The node asks the leader for a plan, makes the objects, and sends one
      * command. The result has the new version selected.
      */
     sealed interface Adding extends Changing {
-        SessionHandle session();
-
         VersionOptions options();
-
-        @Override
-        default KeyScope scope() {
-            return KeyScope.of(session());
-        }
     }
 
     /** Generates the next version. See {@link io.craton.hsm.core.key.Successor#with} for the attributes. */
-    record Rotate(
-            SessionHandle session, KeyTarget target, VersionOptions options, Attributes ofKey, Attributes ofPublicKey)
+    record Rotate(KeyScope scope, KeyTarget target, VersionOptions options, Attributes ofKey, Attributes ofPublicKey)
             implements Adding {
         public Rotate(SessionHandle session, ObjectHandle key, int ifVersion, long overlapMillis, Staging staging) {
             this(
-                    session,
+                    KeyScope.of(session),
                     KeyTarget.of(key),
                     new VersionOptions(ifVersion, overlapMillis, staging),
                     Attributes.NONE,
@@ -153,7 +139,7 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      * @param templates a private key with its certificates, a secret key, or a data object. Further keys become further
      *     versions, with {@link VersionOptions#ofHistory}.
      */
-    record AddVersion(SessionHandle session, KeyTarget target, VersionOptions options, List<Template> templates)
+    record AddVersion(KeyScope scope, KeyTarget target, VersionOptions options, List<Template> templates)
             implements Adding {
         public AddVersion(
                 SessionHandle session,
@@ -162,7 +148,11 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
                 long overlapMillis,
                 Staging staging,
                 List<Template> templates) {
-            this(session, KeyTarget.of(key), new VersionOptions(ifVersion, overlapMillis, staging), templates);
+            this(
+                    KeyScope.of(session),
+                    KeyTarget.of(key),
+                    new VersionOptions(ifVersion, overlapMillis, staging),
+                    templates);
         }
 
         @Override
@@ -251,14 +241,8 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      *     certificate or the key. The others are stored as issuers. Empty to remove the certificates.
      * @param then changes of that version that are made together with it
      */
-    record ReplaceCertificates(
-            SessionHandle session, KeyTarget target, List<Template> certificates, List<KeyChange> then)
+    record ReplaceCertificates(KeyScope scope, KeyTarget target, List<Template> certificates, List<KeyChange> then)
             implements Changing {
-        @Override
-        public KeyScope scope() {
-            return KeyScope.of(session);
-        }
-
         @Override
         public void close() {
             certificates.forEach(Template::close);

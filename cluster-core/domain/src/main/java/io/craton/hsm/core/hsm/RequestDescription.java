@@ -117,19 +117,19 @@ public record RequestDescription(
                                 Recording.OBJECT_CHANGE)
                         .serving();
             case HsmRequest.CreateObject r ->
-                creation("CreateObject", r.session()).serving();
+                creation("CreateObject", r.scope()).serving();
             case HsmRequest.CreateObjects r ->
-                change("CreateObject", r.session()).serving();
-            case HsmRequest.CheckObject r -> in("CheckObject", r.session(), Need.OPERATION, Recording.QUERY);
+                keyChange("CreateObject", r.scope()).serving();
+            case HsmRequest.CheckObject r -> within("CheckObject", r.scope(), Need.OPERATION, Recording.QUERY);
             case HsmRequest.CopyObject r -> change("CopyObject", r.session()).serving();
             case HsmRequest.SetAttributes r -> change("SetAttributeValue", r.session());
             case HsmRequest.GenerateKey r ->
-                creation("GenerateKey", r.session()).serving(r.mechanism(), Operation.GENERATE);
+                creation("GenerateKey", r.scope()).serving(r.mechanism(), Operation.GENERATE);
             case HsmRequest.DerivePasswordKey r ->
-                creation("GenerateKey", r.session())
+                creation("GenerateKey", KeyScope.of(r.session()))
                         .serving(new Use(Mechanism.PKCS5_PBKD2, Operation.GENERATE, r.parameters()));
             case HsmRequest.GenerateKeyPair r ->
-                creation("GenerateKeyPair", r.session()).serving(r.mechanism(), Operation.GENERATE_KEY_PAIR);
+                creation("GenerateKeyPair", r.scope()).serving(r.mechanism(), Operation.GENERATE_KEY_PAIR);
             case HsmRequest.WrapKey r -> disclosure("WrapKey", r, Operation.WRAP);
             case HsmRequest.UnwrapKey r -> newKey("UnwrapKey", r, Operation.UNWRAP);
             // The result of CKM_HKDF_DATA is readable.
@@ -222,8 +222,8 @@ public record RequestDescription(
         return in(action, session, Need.UNLIMITED, Recording.QUERY);
     }
 
-    private static RequestDescription creation(String action, SessionHandle session) {
-        return in(action, session, Need.OPERATION, Recording.OBJECT_CHANGE);
+    private static RequestDescription creation(String action, KeyScope scope) {
+        return within(action, scope, Need.OPERATION, Recording.OBJECT_CHANGE);
     }
 
     private static RequestDescription change(String action, SessionHandle session) {

@@ -24,11 +24,34 @@ record KeyAccess(TokenKeys keys, Requester by, AccessPolicy policy) {
         return keys.state();
     }
 
-    /** Whether the requester's session, if any, is open. */
-    boolean isValid() {
-        return by.session()
-                .map(it -> state().hasSession(it.application(), it.handle()))
-                .orElse(true);
+    /** Why the session of the requester has ended, or why it would need one. */
+    Optional<Fault> loginFault() {
+        if (by.session().isPresent()) {
+            Requester.InSession session = by.session().get();
+            return state().hasSession(session.application(), session.handle())
+                    ? Optional.empty()
+                    : Optional.of(Fault.SESSION_HANDLE_INVALID);
+        }
+        return by.unattended().flatMap(it -> unattendedFault(it.serial()));
+    }
+
+    /** A node learns of a token's device only with a session. */
+    private Optional<Fault> unattendedFault(String serial) {
+        if (state().identity().filter(it -> it.serial().equals(serial)).isEmpty()) {
+            return Optional.of(Fault.SESSION_HANDLE_INVALID);
+        }
+        return by.user().isOperator()
+                        && state().unattended().isPresent()
+                        && state().device().isEmpty()
+                ? Optional.empty()
+                : Optional.of(Fault.USER_NOT_LOGGED_IN);
+    }
+
+    /** For a requester without a {@link #loginFault}. */
+    Optional<Role> login() {
+        return by.unattended().isPresent()
+                ? Optional.of(Role.USER)
+                : by.session().flatMap(it -> state().login(it.application()));
     }
 
     /** A session needs the user's login for private objects. Without a session, only the grants decide. */

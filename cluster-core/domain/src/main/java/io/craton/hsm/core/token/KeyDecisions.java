@@ -319,7 +319,7 @@ final class KeyDecisions {
         Part main = keys.part(keys.mainOf(key)).orElse(null);
         List<StoredObject> objects = keys.numbered(it.objects());
         List<Part> added = keys.read(objects);
-        if (main == null || added.size() < objects.size() || it.by().session().isEmpty()) {
+        if (main == null || added.size() < objects.size() || !it.by().canBeUser()) {
             return Decision.refused(KeyRefusal.NO_LOGIN);
         }
         List<PartRecord> own = added.stream()
@@ -332,8 +332,7 @@ final class KeyDecisions {
                 .toList();
         return certificateRefusal(main, added, own.size(), former)
                 .map(Decision::<TokenEvent>refused)
-                .orElseGet(() ->
-                        replaced(former, objects, own, it.by().session().get().cause()));
+                .orElseGet(() -> replaced(former, objects, own, it.by().cause()));
     }
 
     private Optional<KeyRefusal> certificateRefusal(Part main, List<Part> added, int own, List<ObjectHandle> former) {
@@ -352,7 +351,10 @@ final class KeyDecisions {
     }
 
     private Decision<TokenEvent> replaced(
-            List<ObjectHandle> former, List<StoredObject> objects, List<PartRecord> own, TokenEvent.Cause cause) {
+            List<ObjectHandle> former,
+            List<StoredObject> objects,
+            List<PartRecord> own,
+            Optional<TokenEvent.Cause> cause) {
         List<TokenEvent> events = new ArrayList<>();
         if (!former.isEmpty()) {
             events.add(new TokenEvent.PartsDestroyed(former));

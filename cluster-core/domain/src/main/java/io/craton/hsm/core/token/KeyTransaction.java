@@ -57,7 +57,7 @@ final class KeyTransaction {
         this.newestBefore = keys.state().objectCounter();
     }
 
-    /** A command in a session, or of a request with an ID, also records its result, which a repetition gets. */
+    /** A command of the user, or of a request with an ID, also records its result, which a repetition gets. */
     static KeyDecision decide(TokenKeys keys, TokenCommand.ChangeKey change) {
         KeyCommand command = change.command();
         KeyTransaction transaction = new KeyTransaction(keys, command.by(), change.clock());
@@ -69,32 +69,39 @@ final class KeyTransaction {
         return new KeyDecision(command, change.clock(), decision, transaction.report(decision), transaction.first);
     }
 
-    /** A node repeats a command under its number in the session, and a client repeats a request under its ID. */
+    /** A node repeats a command under its number, and a client repeats a request under its ID. */
     private Decision<TokenEvent> once(KeyCommand command, Optional<ClientChange> client) {
         Decision<TokenEvent> inSession =
                 by.session().map(it -> checkSession(command, it)).orElseGet(Decision::unchanged);
         if (inSession instanceof Decision.Refused<TokenEvent>) {
             return inSession;
         }
-        Optional<Repetitions> repetitions = client.map(it -> new Repetitions(access(), it, clock));
-        switch (repetitions.map(Repetitions::earlier).orElseGet(() -> Outcome.done(Optional.empty()))) {
-            case Outcome.Done<Optional<RememberedRequest>>(Optional<RememberedRequest> earlier) -> first = earlier;
-            case Outcome.Refused<Optional<RememberedRequest>> it -> {
-                return inSession instanceof Decision.Repeated<TokenEvent> ? inSession : Decision.refused(it);
+        List<Repetitions> repetitions = Stream.concat(
+                        by.unattended().map(Requester.Unattended::asChange).stream(), client.stream())
+                .map(it -> new Repetitions(access(), it, clock))
+                .toList();
+        for (Repetitions known : repetitions) {
+            switch (known.earlier()) {
+                case Outcome.Done<Optional<RememberedRequest>>(Optional<RememberedRequest> earlier) -> first = earlier;
+                case Outcome.Refused<Optional<RememberedRequest>> it -> {
+                    return inSession instanceof Decision.Repeated<TokenEvent> ? inSession : Decision.refused(it);
+                }
             }
-        }
-        if (first.isPresent()) {
-            return repeated(command, first.get());
+            if (first.isPresent()) {
+                return repeated(command, first.get());
+            }
         }
         if (inSession instanceof Decision.Repeated<TokenEvent>) {
             return inSession;
         }
-        Decision<TokenEvent> decided = decision(command);
+        Decision<TokenEvent> decided =
+                access().loginFault().map(Decision::<TokenEvent>refused).orElseGet(() -> decision(command));
         Decision<TokenEvent> recorded =
-                by.session().map(it -> recorded(decided, it.cause())).orElse(decided);
-        return repetitions
-                .map(it -> it.remembered(recorded, target.filter(_ -> !KeyDecision.selectsNew(command))))
-                .orElse(recorded);
+                by.cause().map(it -> recorded(decided, it)).orElse(decided);
+        for (Repetitions known : repetitions) {
+            recorded = known.remembered(recorded, target.filter(_ -> !KeyDecision.selectsNew(command)));
+        }
+        return recorded;
     }
 
     /** Accepted if the command is new, and the session may make it. */
@@ -226,22 +233,13 @@ final class KeyTransaction {
 
     /** The result lists the new objects, whatever the changes that follow cover. */
     Outcome<Result> create(List<NewObject> objects, KeyCreation creation) {
-        Requester.InSession session = by.session().orElse(null);
-        if (session == null || objects.isEmpty()) {
+        if (!by.canBeUser() || objects.isEmpty() || creation.before().size() > KeyChange.All.MAX_CHANGES) {
             return Outcome.refused(Fault.ARGUMENTS_BAD);
         }
-        TokenCommand.CreateObjects command = new TokenCommand.CreateObjects(
-                session.cause(),
-                session.handle(),
-                objects,
-                new UserAndTime(by.user(), clock.millis()),
-                by.grants(),
-                Optional.of(creation));
-        if (creation.before().size() > KeyChange.All.MAX_CHANGES) {
-            return Outcome.refused(Fault.ARGUMENTS_BAD);
-        }
+        PartDecisions.Creator creator =
+                new PartDecisions.Creator(new UserAndTime(by.user(), clock.millis()), by.grants(), by.cause());
         return each(creation.before(), this::apply)
-                .flatMap(_ -> add(TokenMachine.createObjects(access().keys(), command)))
+                .flatMap(_ -> add(PartDecisions.create(access().keys(), creator, objects, Optional.of(creation))))
                 .flatMap(created -> followedBy(created, creation.then()));
     }
 

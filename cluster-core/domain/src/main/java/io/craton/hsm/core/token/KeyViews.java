@@ -95,8 +95,8 @@ public final class KeyViews {
     }
 
     public KeyQuestion.Answer answer(KeyQuestion query) {
-        if (!access.isValid()) {
-            return new KeyQuestion.Refused(Fault.SESSION_HANDLE_INVALID, Optional.empty());
+        if (access.loginFault().orElse(null) instanceof Fault fault) {
+            return new KeyQuestion.Refused(fault, Optional.empty());
         }
         return switch (query) {
             case KeyQuestion.Find it -> find(it.selector());

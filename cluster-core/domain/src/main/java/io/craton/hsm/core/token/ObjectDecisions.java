@@ -61,7 +61,7 @@ public record ObjectDecisions(TokenKeys keys, long nowMillis) {
                 .shown(object.handle(), keys.reader().read(object).orElseThrow());
     }
 
-    /** Decides {@link KeyChange.SetAttributes} for an object that the requester sees in a session. */
+    /** Decides {@link KeyChange.SetAttributes} for an object that the requester sees. */
     Decision<TokenEvent> setAttributes(KeyAccess access, ObjectHandle handle, Attributes changes) {
         if (!SET_BY_COMMAND.containsAll(changes.asMap().keySet())) {
             return Decision.refused(Fault.ARGUMENTS_BAD);
@@ -73,8 +73,7 @@ public record ObjectDecisions(TokenKeys keys, long nowMillis) {
                         != ObjectMetadata.of(before).revision() + 1) {
             return Decision.refused(ObjectRefusal.OUTDATED);
         }
-        Optional<Role> login = access.by().session().flatMap(it -> keys.state().login(it.application()));
-        return switch (changed(handle, before, changes, login.filter(Role.USER::equals))) {
+        return switch (changed(handle, before, changes, access.login().filter(Role.USER::equals))) {
             case Outcome.Refused<Attributes> refused -> Decision.refused(refused);
             case Outcome.Done<Attributes>(Attributes after) ->
                 refusal(access, handle, before, after).orElseGet(() -> written(object, before, after));

@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
@@ -17,6 +18,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +37,14 @@ final class PartDecisions {
     /** Bounds the work if very many objects have the same ID or public key. */
     private static final int MAX_CANDIDATES = 64;
 
+    /**
+     * @param grants as in {@link Requester}; they decide which existing keys the objects may join
+     * @param cause empty without a session
+     */
+    record Creator(UserAndTime by, List<String> grants, Optional<TokenEvent.Cause> cause) {}
+
     private final TokenKeys keys;
-    private final TokenCommand.CreateObjects creation;
+    private final Creator creator;
     private final List<Part> created;
 
     /** By part. */
@@ -44,30 +52,42 @@ final class PartDecisions {
 
     private @Nullable AccessPolicy policy;
 
-    private PartDecisions(TokenKeys keys, TokenCommand.CreateObjects creation, List<Part> created) {
+    private PartDecisions(TokenKeys keys, Creator creator, List<Part> created) {
         this.keys = keys;
-        this.creation = creation;
+        this.creator = creator;
         this.created = created;
     }
 
-    /** Adds the records of parts to a creation, or refuses it because a name is taken. */
-    static Decision<TokenEvent> completed(
-            TokenKeys keys, TokenCommand.CreateObjects creation, TokenEvent.ObjectsCreated event, Result result) {
-        PartDecisions parts = new PartDecisions(keys, creation, keys.read(event.objects()));
+    /**
+     * Creates objects for a creator who may write them, with the records of their parts.
+     *
+     * @param key present if the objects are a new key, whose label and ID must be free
+     */
+    static Decision<TokenEvent> create(
+            TokenKeys keys, Creator creator, List<NewObject> objects, Optional<KeyCreation> key) {
+        if (objects.size() > TokenLimits.MAX_OBJECTS_AT_ONCE) {
+            return Decision.refused(Fault.ARGUMENTS_BAD);
+        }
+        if (keys.state().objects().size() + objects.size() > TokenLimits.MAX_OBJECTS) {
+            return Decision.refused(Fault.DEVICE_MEMORY);
+        }
+        List<StoredObject> stored = keys.numbered(objects);
+        PartDecisions parts = new PartDecisions(keys, creator, keys.read(stored));
         parts.relate();
+        TokenEvent event = new TokenEvent.ObjectsCreated(creator.cause(), stored, creator.by());
         Decision<TokenEvent> accepted = new Decision.Accepted<>(
-                Stream.concat(Stream.of(event), parts.event().stream()).toList(), result);
-        return creation.creation()
-                .flatMap(parts::takenName)
+                Stream.concat(Stream.of(event), parts.event().stream()).toList(),
+                new Result.Objects(stored.stream().map(StoredObject::handle).toList()));
+        return key.flatMap(parts::takenName)
                 .or(() -> parts.claimedName().map(Decision::<TokenEvent>refused))
-                .orElseGet(() -> parts.constrained(creation.creation().orElse(KeyCreation.DEFAULT), accepted));
+                .orElseGet(() -> parts.constrained(key.orElse(KeyCreation.DEFAULT), accepted));
     }
 
     private Decision<TokenEvent> constrained(KeyCreation key, Decision<TokenEvent> accepted) {
         if (key.edits().isEmpty()) {
             return accepted;
         }
-        Constraints constraints = new EditDecisions(keys, creation.by().atMillis())
+        Constraints constraints = new EditDecisions(keys, creator.by().atMillis())
                 .ofNewVersion(Constraints.NONE, created.getFirst(), key.firstVersion(), key.edits());
         return KeyEdits.problem(constraints)
                 .map(Decision::<TokenEvent>refused)
@@ -75,14 +95,13 @@ final class PartDecisions {
     }
 
     private Decision<TokenEvent> scheduled(KeyCreation key, Decision<TokenEvent> accepted) {
-        KeyAccess creator =
-                new KeyAccess(keys, new Requester(creation.by().user(), creation.grants(), Optional.empty()));
+        KeyAccess access = new KeyAccess(keys, new Requester(creator.by().user(), creator.grants(), Optional.empty()));
         ObjectHandle main = created.stream()
                 .filter(it -> !isCompanion(it))
                 .findFirst()
                 .orElseGet(created::getFirst)
                 .handle();
-        return new RotationDecisions(creator, new KeyClock(creation.by().atMillis(), false, 0))
+        return new RotationDecisions(access, new KeyClock(creator.by().atMillis(), false, 0))
                 .withPeriod(accepted, main, key.edits());
     }
 
@@ -197,7 +216,7 @@ final class PartDecisions {
         if (pins(added, main) && !permits(Set.of(Right.DESTROY), main.attributes())) {
             return false;
         }
-        if (creator.equals(Optional.of(creation.by().user()))) {
+        if (creator.equals(Optional.of(this.creator.by().user()))) {
             // The key may have been handed over since, and an application's name may have been used again.
             return permits(Set.of(Right.CREATE), main.attributes());
         }
@@ -224,7 +243,7 @@ final class PartDecisions {
 
     private boolean permits(Set<Right> oneOf, Attributes key) {
         if (policy == null) {
-            policy = Requester.policyOf(creation.grants());
+            policy = Requester.policyOf(creator.grants());
         }
         return policy.permitsOneOf(oneOf, keys.state().slot(), key);
     }

@@ -123,7 +123,8 @@ public sealed interface TokenEvent {
      */
     record EncryptionsReserved(Octets key, long first, long count) implements TokenEvent {}
 
-    record ObjectsCreated(Cause cause, List<StoredObject> objects, UserAndTime by) implements TokenEvent {}
+    /** @param cause empty without a session */
+    record ObjectsCreated(Optional<Cause> cause, List<StoredObject> objects, UserAndTime by) implements TokenEvent {}
 
     record UsesReported(UsageReport report) implements TokenEvent {}
 

@@ -192,7 +192,10 @@ final class TokenEvolution {
         List<ObjectHandle> handles =
                 it.objects().stream().map(StoredObject::handle).toList();
         TokenState attributed = state.withUsage(state.usage().withCreated(handles, it.by()));
-        return remember(stored(attributed, it.objects()), it.cause(), new Result.Objects(handles));
+        TokenState after = stored(attributed, it.objects());
+        return it.cause()
+                .map(cause -> remember(after, cause, new Result.Objects(handles)))
+                .orElse(after);
     }
 
     private static TokenState keyChanged(TokenState state, TokenEvent.KeyEvent event) {

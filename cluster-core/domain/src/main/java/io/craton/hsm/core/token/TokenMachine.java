@@ -384,25 +384,12 @@ public final class TokenMachine {
         return new Decision.Accepted<>(events, Result.NOTHING);
     }
 
-    static Decision<TokenEvent> createObjects(TokenKeys keys, TokenCommand.CreateObjects it) {
-        TokenState state = keys.state();
+    private static Decision<TokenEvent> createObjects(TokenKeys keys, TokenCommand.CreateObjects it) {
         boolean anyPrivate = it.objects().stream().anyMatch(NewObject::isPrivate);
-        Optional<Fault> fault = mayWrite(state, it.application(), it.session(), anyPrivate);
-        if (fault.isPresent()) {
-            return Decision.refused(fault.get());
-        }
-        if (it.objects().size() > TokenLimits.MAX_OBJECTS_AT_ONCE) {
-            return Decision.refused(Fault.ARGUMENTS_BAD);
-        }
-        if (state.objects().size() + it.objects().size() > TokenLimits.MAX_OBJECTS) {
-            return Decision.refused(Fault.DEVICE_MEMORY);
-        }
-        List<StoredObject> stored = keys.numbered(it.objects());
-        return PartDecisions.completed(
-                keys,
-                it,
-                new TokenEvent.ObjectsCreated(it.cause(), stored, it.by()),
-                new Result.Objects(stored.stream().map(StoredObject::handle).toList()));
+        PartDecisions.Creator creator = new PartDecisions.Creator(it.by(), it.grants(), Optional.of(it.cause()));
+        return mayWrite(keys.state(), it.application(), it.session(), anyPrivate)
+                .map(Decision::<TokenEvent>refused)
+                .orElseGet(() -> PartDecisions.create(keys, creator, it.objects(), it.creation()));
     }
 
     private static Decision<TokenEvent> changeObject(TokenKeys keys, TokenCommand.ChangeObject it) {

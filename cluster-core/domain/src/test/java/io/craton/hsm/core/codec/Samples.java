@@ -97,7 +97,9 @@ final class Samples {
             new TokenEvent.AllSessionsClosed(CAUSE),
             new TokenEvent.ApplicationAttached(APPLICATION, "node2"),
             new TokenEvent.ApplicationDetached(APPLICATION, "node2"),
-            new TokenEvent.ObjectsCreated(CAUSE, List.of(OBJECT, object(ObjectHandle.ofToken(6), false)), BY),
+            new TokenEvent.ObjectsCreated(Optional.empty(), List.of(OBJECT), BY),
+            new TokenEvent.ObjectsCreated(
+                    Optional.of(CAUSE), List.of(OBJECT, object(ObjectHandle.ofToken(6), false)), BY),
             new TokenEvent.ObjectChanged(CAUSE, OBJECT),
             new TokenEvent.ObjectDestroyed(CAUSE, OBJECT.handle()),
             new TokenEvent.ApplicationEvicted(APPLICATION, CAUSE.request()),

@@ -155,7 +155,8 @@ final class TokenEventCodecTest {
     }
 
     private static TokenEvent created(int count) {
-        return new TokenEvent.ObjectsCreated(Samples.CAUSE, Collections.nCopies(count, Samples.OBJECT), Samples.BY);
+        return new TokenEvent.ObjectsCreated(
+                Optional.of(Samples.CAUSE), Collections.nCopies(count, Samples.OBJECT), Samples.BY);
     }
 
     private static void assertUnwritable(TokenEvent event) {

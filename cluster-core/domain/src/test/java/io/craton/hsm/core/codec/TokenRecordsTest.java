@@ -23,6 +23,7 @@ import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenWalk;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -143,7 +144,8 @@ final class TokenRecordsTest {
 
     private static TokenState created(TokenState state, int number) {
         return TokenMachine.evolve(
-                state, new TokenEvent.ObjectsCreated(Samples.CAUSE, List.of(object(number, number)), Samples.BY));
+                state,
+                new TokenEvent.ObjectsCreated(Optional.of(Samples.CAUSE), List.of(object(number, number)), Samples.BY));
     }
 
     private static StoredObject object(int number, int label) {

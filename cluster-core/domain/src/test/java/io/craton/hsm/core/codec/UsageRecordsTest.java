@@ -15,6 +15,7 @@ import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ final class UsageRecordsTest {
     private final TokenState created = TokenMachine.evolve(
             TokenMachine.evolve(
                     Samples.TOKEN_STATE, new TokenEvent.ObjectDestroyed(Samples.CAUSE, Samples.OBJECT.handle())),
-            new TokenEvent.ObjectsCreated(Samples.CAUSE, List.of(Samples.OBJECT), Samples.BY));
+            new TokenEvent.ObjectsCreated(Optional.of(Samples.CAUSE), List.of(Samples.OBJECT), Samples.BY));
     private final TokenState state = Samples.TOKEN_EVENTS.stream()
             .filter(event -> event instanceof TokenEvent.UsesReported)
             .reduce(created, TokenMachine::evolve, (_, last) -> last);

@@ -57,7 +57,8 @@ final class KeyOperators {
                 secretKey(-1, ROTATED_NAME).withHandle(ROTATED),
                 secretKey(-2, "suspended").withHandle(SUSPENDED),
                 secretKey(-3, "limited").withHandle(LIMITED));
-        return TokenMachine.evolve(token, new TokenEvent.ObjectsCreated(cause, keys, new UserAndTime(OPERATOR, 0)));
+        return TokenMachine.evolve(
+                token, new TokenEvent.ObjectsCreated(Optional.of(cause), keys, new UserAndTime(OPERATOR, 0)));
     }
 
     private static NewObject secretKey(long uid, String label) {

@@ -117,7 +117,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.TokenConfigured _,
                     TokenEvent.TokenBlanked _,
                     TokenEvent.Resealed _ -> Optional.empty();
-            case TokenEvent.ObjectsCreated it -> Optional.of(it.cause());
+            case TokenEvent.ObjectsCreated it -> it.cause();
             case TokenEvent.ObjectChanged it -> Optional.of(it.cause());
             case TokenEvent.KeyRequestDone it -> Optional.of(it.cause());
             case TokenEvent.ObjectDestroyed it -> Optional.of(it.cause());

@@ -291,7 +291,7 @@ final class TokenMachineTableTest {
     private static TokenState withKey(boolean readWrite, KeyCommand... changes) {
         TokenBuilder token = readyWith(readWrite);
         token.evolve(new TokenEvent.ObjectsCreated(
-                token.next(APP), List.of(secretKey(1).withHandle(PUBLIC_OBJECT)), TokenBuilder.BY));
+                Optional.of(token.next(APP)), List.of(secretKey(1).withHandle(PUBLIC_OBJECT)), TokenBuilder.BY));
         for (KeyCommand change : changes) {
             Decision<TokenEvent> decision = TokenMachine.decide(
                     token.state(), new TokenCommand.ChangeKey(change, CLOCK), new PlainObjects(token.state()));

@@ -484,7 +484,7 @@ final class TokenMachineTest {
         RequestId request = new RequestId(APP, 60);
         Octets content = Octets.ofHex("01010101010101010101010101010101");
         Cause creating = new Cause(request, 0, Optional.of(content));
-        life.evolve(new TokenEvent.ObjectsCreated(creating, List.of(), TokenBuilder.BY));
+        life.evolve(new TokenEvent.ObjectsCreated(Optional.of(creating), List.of(), TokenBuilder.BY));
 
         Cause destroying = new Cause(request, 0, Optional.of(Octets.ofHex("02020202020202020202020202020202")));
         assertThat(TokenMachine.decide(life.state(), new TokenCommand.DestroyObject(destroying, FIRST, PUBLIC_OBJECT)))

@@ -34,7 +34,7 @@ class TokenRestoreTest {
                 .toList();
         TokenState source = TokenBuilder.ready()
                 .evolve(new TokenEvent.ObjectsCreated(
-                        TokenBuilder.cause(TokenBuilder.APP, 9), objects, TokenBuilder.BY))
+                        Optional.of(TokenBuilder.cause(TokenBuilder.APP, 9)), objects, TokenBuilder.BY))
                 .evolve(new TokenEvent.EncryptionsReserved(COUNTED, 0, 512))
                 .state();
         return TokenPart.of(source, Set.of()).toList();

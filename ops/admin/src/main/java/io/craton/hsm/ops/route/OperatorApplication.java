@@ -51,6 +51,11 @@ public final class OperatorApplication {
                 LOG.warn("failed to close an operator's session in slot {}: {}", slot.value(), fault);
             }
         });
+        end(node);
+    }
+
+    /** For an application that has opened no session. */
+    void end(NodeAccess node) {
         node.ifServing(ServingServices::hsm).ifPresent(hsm -> hsm.applicationEnded(application));
     }
 

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.route;
 
+import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
@@ -8,6 +9,7 @@ import io.craton.hsm.core.hsm.ClientRequest;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyScope;
+import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
@@ -16,69 +18,62 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.token.KeyCaller;
 import io.craton.hsm.ops.api.Pin;
 import io.craton.hsm.ops.api.Problem;
-import java.time.Duration;
-import java.util.function.Consumer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One request's login to its token. It begins when a handler first needs it and ends with the request, so an operator
- * leaves nothing behind in the token or on the node. Thread-safe.
+ * leaves no session behind. Thread-safe.
  */
 public final class RequestLogin implements AutoCloseable {
-    /** For logging out, also after the request has used up its own time. */
-    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
+    /** The user of an unattended token, who gets a session only for a step that needs one. */
+    private final class UnattendedCaller implements KeyCaller {
+        private final NodeAccess node;
+        private final ApiCall<?> api;
+        private final TokenView token;
 
-    private record Session(NodeAccess node, OperatorApplication caller, SessionHandle handle) {
-        static Session open(NodeAccess node, ApiCall<?> api, SlotId slot, Consumer<Session> logIn) {
-            HsmService hsm = node.serving().hsm();
-            OperatorApplication caller =
-                    new OperatorApplication(hsm, api.caller().id());
-            try {
-                Session session = new Session(
-                        node,
-                        caller,
-                        Refusal.valueOf(hsm.ask(
-                                caller.next(api.principal(), api.deadlineNanos()),
-                                new HsmRequest.OpenSession(slot, true))));
-                logIn.accept(session);
-                return session;
-            } catch (RuntimeException e) {
-                caller.leave(node, slot, System.nanoTime() + LEAVE_TIMEOUT.toNanos());
-                throw e;
-            }
+        UnattendedCaller(NodeAccess node, ApiCall<?> api, TokenView token) {
+            this.node = node;
+            this.api = api;
+            this.token = token;
         }
 
-        Outcome<Outcome.Unit> ask(ApiCall<?> api, HsmRequest<Outcome.Unit> request) {
-            return call(api, call -> node.serving().hsm().ask(call, request));
+        @Override
+        public KeyScope scope() {
+            return session instanceof OperatorSession open
+                    ? KeyScope.of(open.handle())
+                    : KeyScope.ofUnattended(token.slot(), token.serial());
         }
 
-        synchronized <T> T call(ApiCall<?> api, Function<Call, T> request) {
-            return request.apply(caller.next(api.principal(), api.deadlineNanos()));
+        @Override
+        public Optional<SessionHandle> session() {
+            return Optional.of(loggedIn(node, api, token.slot()).handle());
         }
 
-        KeyService keys(ApiCall<?> api) {
-            return OperatorApplication.keys(node, api, new KeyCaller() {
-                @Override
-                public KeyScope scope() {
-                    return KeyScope.of(handle);
-                }
-
-                @Override
-                public <T> T call(Function<Call, T> request) {
-                    return Session.this.call(api, request);
-                }
-            });
+        @Override
+        public Optional<TokenView> knownToken() {
+            return Optional.of(token);
         }
 
-        synchronized void leave() {
-            caller.leave(node, handle.slot(), System.nanoTime() + LEAVE_TIMEOUT.toNanos());
+        @Override
+        public <T> T call(Function<Call, T> request) {
+            return opened().orElse(null) instanceof OperatorSession open
+                    ? open.call(api, request)
+                    : request.apply(nextCall(node, api));
         }
     }
 
+    /** Numbers the calls that have no session. */
+    private record Sessionless(NodeAccess node, OperatorApplication caller) {}
+
     private final TokenCredential credential;
+    private final Map<SlotId, TokenDescription> tokens = new ConcurrentHashMap<>();
     private @Nullable ClientRequest client;
-    private @Nullable Session session;
+    private volatile @Nullable OperatorSession session;
+    private @Nullable Sessionless sessionless;
     private boolean hasEnded;
 
     /** The caller closes {@code credential}. */
@@ -107,17 +102,59 @@ public final class RequestLogin implements AutoCloseable {
     }
 
     /** The keys of the request's token. Refuses if the token is attended and the request has no correct PIN. */
-    public synchronized KeyService keys(NodeAccess node, ApiCall<?> api, SlotId slot) {
+    public KeyService keys(NodeAccess node, ApiCall<?> api, SlotId slot) {
+        KeyCaller caller = unattended(node, api, slot)
+                .<KeyCaller>map(token -> new UnattendedCaller(node, api, token))
+                .orElseGet(() -> loggedIn(node, api, slot).keyCaller(api));
+        return OperatorApplication.keys(node, api, caller);
+    }
+
+    /** Binds the request to the token that it has seen in a slot. */
+    TokenDescription noteToken(TokenDescription token) {
+        tokens.putIfAbsent(token.view().slot(), token);
+        return token;
+    }
+
+    /** Empty if the request needs a session in any case. */
+    private Optional<TokenView> unattended(NodeAccess node, ApiCall<?> api, SlotId slot) {
+        if (credential != TokenCredential.WithoutPin.ROLE || opened().isPresent()) {
+            return Optional.empty();
+        }
+        TokenDescription token = Optional.ofNullable(tokens.get(slot))
+                .orElseGet(
+                        () -> noteToken(Refusal.valueOf(node.serving().admin().token(slot, api.deadlineNanos()))));
+        return Optional.of(token.view())
+                .filter(it -> token.isUnattended() && it.device().isEmpty());
+    }
+
+    private synchronized void requireRunning() {
         if (hasEnded) {
             throw Refusal.of(Fault.USER_NOT_LOGGED_IN);
         }
-        if (session == null) {
-            session = Session.open(node, api, slot, opened -> logIn(opened, api));
+    }
+
+    private synchronized Optional<OperatorSession> opened() {
+        requireRunning();
+        return Optional.ofNullable(session);
+    }
+
+    private synchronized Call nextCall(NodeAccess node, ApiCall<?> api) {
+        requireRunning();
+        if (sessionless == null) {
+            sessionless = new Sessionless(
+                    node,
+                    new OperatorApplication(node.serving().hsm(), api.caller().id()));
         }
-        if (!session.handle().slot().equals(slot)) {
+        return sessionless.caller().next(api.principal(), api.deadlineNanos());
+    }
+
+    private synchronized OperatorSession loggedIn(NodeAccess node, ApiCall<?> api, SlotId slot) {
+        OperatorSession open = opened().orElseGet(() -> OperatorSession.open(node, api, slot, it -> logIn(it, api)));
+        session = open;
+        if (!open.handle().slot().equals(slot)) {
             throw new IllegalStateException("a request logs in to one token only");
         }
-        return session.keys(api);
+        return open;
     }
 
     /** For work that needs no login. With a PIN it logs in, which makes the names of private keys readable. */
@@ -127,7 +164,7 @@ public final class RequestLogin implements AutoCloseable {
                 : OperatorApplication.keys(node, api, slot);
     }
 
-    private void logIn(Session opened, ApiCall<?> api) {
+    private void logIn(OperatorSession opened, ApiCall<?> api) {
         switch (credential) {
             case TokenCredential.WithoutPin.PUBLIC_ONLY -> {}
             case TokenCredential.WithoutPin.ROLE -> {
@@ -158,7 +195,7 @@ public final class RequestLogin implements AutoCloseable {
     /** Runs {@code work} in a login of its own, as the security officer. Consumes the PIN. */
     public static <R> R asSecurityOfficer(
             NodeAccess node, ApiCall<?> api, SlotId slot, Pin pin, Function<KeyService, R> work) {
-        Session session = Session.open(
+        OperatorSession session = OperatorSession.open(
                 node,
                 api,
                 slot,
@@ -169,7 +206,7 @@ public final class RequestLogin implements AutoCloseable {
                                 Role.SECURITY_OFFICER,
                                 pin.into(node.serving().hsm().secrets())))));
         try {
-            return work.apply(session.keys(api));
+            return work.apply(OperatorApplication.keys(node, api, session.keyCaller(api)));
         } finally {
             session.leave();
         }
@@ -181,6 +218,10 @@ public final class RequestLogin implements AutoCloseable {
         if (session != null) {
             session.leave();
             session = null;
+        }
+        if (sessionless != null) {
+            sessionless.caller().end(sessionless.node());
+            sessionless = null;
         }
     }
 }

@@ -36,7 +36,8 @@ public final class TokenLookup {
     public String label(SlotId slot) {
         return labels.computeIfAbsent(
                 slot,
-                _ -> resolver.label(slot, TokenResolver.deadline(call)) instanceof Outcome.Done<String>(String label)
+                _ -> resolver.label(slot, call, TokenResolver.deadline(call))
+                                        instanceof Outcome.Done<String>(String label)
                                 && !label.isEmpty()
                         ? label
                         : new TokenSelector.InSlot(slot.value()).text());

@@ -48,7 +48,7 @@ public final class TokenResolver {
         // Approvers and the audit log see the label of a change's token, however it was named.
         TokenSelector shown =
                 given instanceof TokenSelector.InSlot && operation.method().changes() && own.has(slot)
-                        ? TokenSelector.of(Refusal.valueOf(label(slot, call.deadlineNanos())), slot.value())
+                        ? TokenSelector.of(Refusal.valueOf(label(slot, call, call.deadlineNanos())), slot.value())
                         : given;
         Map<String, String> parameters = new LinkedHashMap<>(call.parameters());
         parameters.put(Parameters.SLOT, Integer.toString(slot.value()));
@@ -68,7 +68,7 @@ public final class TokenResolver {
         long deadline = deadline(call);
         Map<SlotId, Outcome<String>> labels = used.found().stream()
                 .filter(own::has)
-                .gather(Gatherers.mapConcurrent(SlotId.MAX_SLOTS, slot -> Map.entry(slot, label(slot, deadline))))
+                .gather(Gatherers.mapConcurrent(SlotId.MAX_SLOTS, slot -> Map.entry(slot, label(slot, call, deadline))))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         List<SlotId> found = used.found().stream()
                 .filter(slot -> !label.isEmpty() && Outcome.done(label).equals(labels.get(slot)))
@@ -87,10 +87,11 @@ public final class TokenResolver {
     }
 
     /** Empty for an empty slot. */
-    Outcome<String> label(SlotId slot, long deadlineNanos) {
+    Outcome<String> label(SlotId slot, ApiCall<?> call, long deadlineNanos) {
         return node.serving()
                 .admin()
                 .token(slot, deadlineNanos)
+                .map(call.login()::noteToken)
                 .map(token -> token.view().initialized() ? token.view().label() : "");
     }
 

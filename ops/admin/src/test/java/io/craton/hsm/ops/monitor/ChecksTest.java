@@ -272,7 +272,7 @@ class ChecksTest {
                 TokenPolicy.DEFAULT);
         TokenDetails.PinStatus status = new TokenDetails.PinStatus(1, List.of());
         return new TokenDetails(
-                new TokenDescription(view, 0, 0, 0, 0, 0, 0, 0, 0),
+                new TokenDescription(view, 0, 0, 0, 0, 0, 0, 0, 0, false),
                 0,
                 status,
                 status,

@@ -33,26 +33,26 @@ class OperatorChangeCostTest {
     }
 
     /**
-     * The change itself is one message and one commit. The table gives the most for the whole request, which also finds
-     * the token and the key, and for most operations opens a session, logs in and ends both.
+     * The change is one message and one commit. The table gives the most messages for the whole request, which also reads
+     * the token and the key.
      */
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            # operation      | body                                           | messages | commits
-            KEY_GENERATE     | {'type':'aes','label':'$-new'}                 | 8        | 4
-            KEY_GENERATE     | {'type':'ec','label':'$-new'}                  | 8        | 4
-            KEY_IMPORT       | {'secret':true,'label':'$-new','file':'AAAA'}  | 8        | 4
-            KEY_ROTATE       | {}                                             | 10       | 4
-            KEY_ROTATION_SET | {'every':'30d'}                                | 9        | 4
-            KEY_RENAME       | {'label':'$-new'}                              | 9        | 4
-            KEY_TAG          | {'set':'a=b'}                                  | 8        | 4
-            KEY_LIMIT_SET    | {'operation':'encrypt','total':9}              | 10       | 4
-            KEY_DISABLE      | {'reason':'test'}                              | 4        | 1
-            KEY_COMPROMISE   | {'reason':'test'}                              | 4        | 1
-            KEY_DELETION_SET | {'after':'30d'}                                | 8        | 4
-            KEY_DESTROY      | {}                                             | 8        | 4
+            # operation      | body                                           | messages
+            KEY_GENERATE     | {'type':'aes','label':'$-new'}                 | 9
+            KEY_GENERATE     | {'type':'ec','label':'$-new'}                  | 9
+            KEY_IMPORT       | {'secret':true,'label':'$-new','file':'AAAA'}  | 9
+            KEY_ROTATE       | {}                                             | 9
+            KEY_ROTATION_SET | {'every':'30d'}                                | 9
+            KEY_RENAME       | {'label':'$-new'}                              | 9
+            KEY_TAG          | {'set':'a=b'}                                  | 9
+            KEY_LIMIT_SET    | {'operation':'encrypt','total':9}              | 9
+            KEY_DISABLE      | {'reason':'test'}                              | 9
+            KEY_COMPROMISE   | {'reason':'test'}                              | 9
+            KEY_DELETION_SET | {'after':'30d'}                                | 9
+            KEY_DESTROY      | {}                                             | 9
             """)
-    void keepsItsCost(AdminOperation operation, String body, int messages, int commits) {
+    void keepsItsCost(AdminOperation operation, String body, int messages) {
         String name = newKey();
         String json = operation.method().hasBody() ? body.replace("$", name).replace('\'', '"') : "";
         Map<String, String> path =
@@ -64,7 +64,7 @@ class OperatorChangeCostTest {
 
         System.out.printf("%s | %s%n", operation, cost);
         assertThat(cost.messages()).as("messages of %s", cost).isNotEmpty().hasSizeLessThanOrEqualTo(messages);
-        assertThat(cost.commits()).as("commits of %s", cost).isBetween(1L, (long) commits);
+        assertThat(cost.commits()).as("commits of %s", cost).isEqualTo(1);
         assertThat(cost.messages()).containsOnlyOnce("ChangeKey");
     }
 

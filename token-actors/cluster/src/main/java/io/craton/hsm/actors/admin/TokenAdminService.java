@@ -50,7 +50,8 @@ final class TokenAdminService implements TokenManager {
                 it.userPinFailures(),
                 it.soPinFailures(),
                 it.blockingSessions(),
-                it.refusedRequests());
+                it.refusedRequests(),
+                it.isUnattended());
     }
 
     @Override

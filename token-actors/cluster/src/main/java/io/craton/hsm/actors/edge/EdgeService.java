@@ -275,7 +275,7 @@ final class EdgeService implements HsmService {
 
             case HsmRequest.CreateObject r -> factory.create(call, r);
             case HsmRequest.CreateObjects r -> factory.createAll(call, r);
-            case HsmRequest.CheckObject r -> factory.check(call, r.session(), r.template());
+            case HsmRequest.CheckObject r -> factory.check(call, r.scope(), r.template());
             case HsmRequest.CopyObject r -> factory.copy(call, r.session(), r.source(), r.changes());
             case HsmRequest.DestroyObject r -> objects.destroy(call, r.session(), r.object());
             case HsmRequest.SetAttributes r -> setAttributes(call, r.session(), r.object(), r.changes());

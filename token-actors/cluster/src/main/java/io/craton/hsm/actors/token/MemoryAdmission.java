@@ -83,7 +83,10 @@ final class MemoryAdmission {
     /** Destroying an object is never refused, but leaves a result. Only refusing new objects bounds these results. */
     private boolean isByOverdrawnOwner(TokenEvent event) {
         return event instanceof TokenEvent.ObjectsCreated it
-                && charges.isOverdrawnBy(it.cause().request().application().owner());
+                && it.cause()
+                        .filter(cause -> charges.isOverdrawnBy(
+                                cause.request().application().owner()))
+                        .isPresent();
     }
 
     /**

@@ -147,7 +147,8 @@ final class TokenAdministration {
                 identity.flatMap(Identity::userPin).map(PinRecord::tries).orElse(0),
                 identity.map(Identity::soPin).map(PinRecord::tries).orElse(0),
                 state.blockingSessionCount(),
-                leader.refusedRequests());
+                leader.refusedRequests(),
+                state.unattended().isPresent());
     }
 
     private static TokenReply applications(TokenState state, TokenMessage.ListApplications it) {

@@ -20,4 +20,5 @@ public record TokenDescription(
         int userPinFailures,
         int soPinFailures,
         int blockingSessions,
-        long refusedRequests) {}
+        long refusedRequests,
+        boolean isUnattended) {}

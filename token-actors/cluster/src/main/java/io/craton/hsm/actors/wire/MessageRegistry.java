@@ -417,6 +417,7 @@ public final class MessageRegistry {
             new Entry(664, TokenReply.KeysRead.class),
             new Entry(665, Requester.class),
             new Entry(666, Requester.InSession.class),
+            new Entry(1521, Requester.Unattended.class),
             new Entry(667, KeyCommand.Apply.class),
             new Entry(668, KeyCommand.AddVersion.class),
             new Entry(669, KeyCommand.ReplaceCertificates.class),

@@ -450,7 +450,7 @@ final class DeviceTokenTest {
 
     @Test
     void keepsImportedCopiedRotatedAndUnwrappedKeysInTheDevice() {
-        done(ask(new HsmRequest.CheckObject(session, withValue(aes(true)))));
+        done(ask(new HsmRequest.CheckObject(KeyScope.of(session), withValue(aes(true)))));
         awaitKeys(0);
         ObjectHandle imported = user.create(session, withValue(aes(true).put(AttributeType.EXTRACTABLE, true)));
         byte[] expected = encrypt(imported);

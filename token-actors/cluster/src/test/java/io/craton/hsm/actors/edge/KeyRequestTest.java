@@ -382,7 +382,7 @@ class KeyRequestTest {
                 .put(AttributeType.VALUE, Octets.ofHex("3000"))
                 .build();
         return done(keys.ask(new KeyRequest.ReplaceCertificates(
-                        session, KeyTarget.of(key), List.of(Template.of(certificate)), List.of())))
+                        KeyScope.of(session), KeyTarget.of(key), List.of(Template.of(certificate)), List.of())))
                 .objects()
                 .getFirst();
     }

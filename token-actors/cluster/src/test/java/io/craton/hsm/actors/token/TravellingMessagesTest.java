@@ -170,6 +170,11 @@ class TravellingMessagesTest {
 
     private static final Requester REQUESTER = new Requester(
             BY.user(), List.of("slot=5 label=web allow=use"), Optional.of(new Requester.InSession(SESSION, CAUSE)));
+    private static final Requester OPERATOR_WITHOUT_SESSION = new Requester(
+            BY.user(),
+            List.of(),
+            Optional.empty(),
+            Optional.of(new Requester.Unattended("0123456789abcdef", CAUSE.request())));
     private static final KeyStatus STATUS = new KeyStatus(
             true,
             new StateRecord(
@@ -395,7 +400,7 @@ class TravellingMessagesTest {
                 new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS),
                 new KeyQuestion.Refused(Fault.SESSION_HANDLE_INVALID, Optional.empty()));
 
-        questions.forEach(it -> assertTravels(new TokenMessage.AskAboutKeys(REQUESTER, it, replyTo)));
+        questions.forEach(it -> assertTravels(new TokenMessage.AskAboutKeys(OPERATOR_WITHOUT_SESSION, it, replyTo)));
         answers.forEach(it -> assertTravels(new TokenReply.KeysRead(it)));
         assertThat(classesOf(questions)).isEqualTo(Cases.of(KeyQuestion.class));
         assertThat(classesOf(answers)).isEqualTo(Cases.of(KeyQuestion.Answer.class));
@@ -634,9 +639,9 @@ class TravellingMessagesTest {
                         -7,
                         new TokenPolicy(KeyPolicy.COMPATIBLE, List.of(Exemption.values())),
                         List.of(REVOCATION)),
-                new TokenReply.Described(new TokenDescription(view, 9, 4, 2, 1, 3, 0, 1, 5)),
+                new TokenReply.Described(new TokenDescription(view, 9, 4, 2, 1, 3, 0, 1, 5, true)),
                 new TokenReply.Inspected(new TokenDetails(
-                        new TokenDescription(view, 9, 4, 2, 1, 3, 0, 1, 5),
+                        new TokenDescription(view, 9, 4, 2, 1, 3, 0, 1, 5, true),
                         4,
                         new TokenDetails.PinStatus(
                                 7, List.of(new TokenDetails.OwnerStatus(APPLICATION.owner(), 3, 2, 400))),

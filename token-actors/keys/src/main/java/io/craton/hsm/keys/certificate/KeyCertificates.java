@@ -195,7 +195,7 @@ public record KeyCertificates(KeyService keys) {
     public List<ObjectHandle> replace(Key.Version version, List<Template> templates) {
         KeyTarget target = KeyTarget.of(version.handle()).provided(SameCertificates.as(version));
         KeyChangeResult changed = keys.token()
-                .inSession(session -> new KeyRequest.ReplaceCertificates(session, target, templates, List.of()));
+                .ask(new KeyRequest.ReplaceCertificates(keys.token().asUser(), target, templates, List.of()));
         return changed.objects().stream()
                 .filter(handle -> !version.handles().contains(handle))
                 .toList();

@@ -201,8 +201,8 @@ public record PendingCertificate(KeyService keys, Key key, VersionDetails latest
                                 KeyCertificates.labelFor(version()), version().id())),
                         issuers.stream())
                 .toList();
-        return TokenKeyAccess.keyOf(keys.token()
-                .inSession(session -> new KeyRequest.ReplaceCertificates(session, target, templates, then)));
+        return TokenKeyAccess.keyOf(
+                keys.token().ask(new KeyRequest.ReplaceCertificates(keys.token().asUser(), target, templates, then)));
     }
 
     private List<KeyChange> completing(List<KeyChange> then) {

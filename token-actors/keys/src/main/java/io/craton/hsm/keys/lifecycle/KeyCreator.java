@@ -32,14 +32,14 @@ public record KeyCreator(TokenAccess token) {
                 ? token.createKey(
                         name,
                         creation,
-                        session -> new HsmRequest.GenerateKey(
-                                session, spec.mechanism(), part.apply(ObjectClass.SECRET_KEY)),
+                        new HsmRequest.GenerateKey(
+                                token.asUser(), spec.mechanism(), part.apply(ObjectClass.SECRET_KEY)),
                         explanation)
                 : token.createKey(
                         name,
                         creation,
-                        session -> new HsmRequest.GenerateKeyPair(
-                                session,
+                        new HsmRequest.GenerateKeyPair(
+                                token.asUser(),
                                 spec.mechanism(),
                                 part.apply(ObjectClass.PUBLIC_KEY),
                                 part.apply(ObjectClass.PRIVATE_KEY)),

@@ -2,7 +2,7 @@ package io.craton.hsm.keys.lifecycle;
 
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.KeyRequest;
-import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -47,7 +47,7 @@ public final class KeyRotation {
     /** The new version has these {@linkplain Successor#with attributes} from the start. */
     public Key rotate(KeyTarget key, VersionOptions options, Attributes ofKey, Attributes ofPublicKey) {
         return TokenKeyAccess.keyOf(
-                access.send(new KeyRequest.Rotate(token.session(), key, keepingUsers(options), ofKey, ofPublicKey)));
+                access.send(new KeyRequest.Rotate(token.asUser(), key, keepingUsers(options), ofKey, ofPublicKey)));
     }
 
     /** The options for the version after the selected one. */
@@ -76,11 +76,10 @@ public final class KeyRotation {
 
     /** Adds several versions in a row, in one change. */
     Key addVersions(KeyTarget key, VersionOptions options, List<SuppliedKey> versions) {
-        SessionHandle session = token.session();
+        KeyScope scope = token.asUser();
         List<Template> values = new ObjectCreator(token)
                 .copies(versions.stream().flatMap(it -> it.templates().stream()).toList());
-        return TokenKeyAccess.keyOf(
-                access.send(new KeyRequest.AddVersion(session, key, keepingUsers(options), values)));
+        return TokenKeyAccess.keyOf(access.send(new KeyRequest.AddVersion(scope, key, keepingUsers(options), values)));
     }
 
     /** Makes the staged version current and selects it, unless {@link VersionOptions#NEXT} would refuse that version. */

@@ -89,7 +89,9 @@ public record WrappedImport(NamedKeys named, Supplier<ObjectHandle> wrappingKey)
                 () -> named.keys()
                         .token()
                         .createKey(
-                                key.name(), creation, session -> key.unwrapped(session, use, wrapped.value(), kind)));
+                                key.name(),
+                                creation,
+                                key.unwrapped(named.keys().token().session(), use, wrapped.value(), kind)));
     }
 
     /** As {@link KeyRotation#addVersion}. The value must have the size of the current version. */

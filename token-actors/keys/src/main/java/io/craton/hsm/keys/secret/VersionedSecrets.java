@@ -25,6 +25,7 @@ import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Precondition;
 import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.object.AttributeType;
@@ -146,7 +147,7 @@ public final class VersionedSecrets {
     private Key create(String name, Attributes content, KeyCreation creation) {
         Template first = Template.of(object(name, content));
         try {
-            return token.createKey(name, creation, session -> new HsmRequest.CreateObject(session, first));
+            return token.createKey(name, creation, new HsmRequest.CreateObject(token.asUser(), first));
         } catch (Refusal refusal) {
             throw Placeholder.standsForKey(content) ? refusal : explained(refusal, name);
         }
@@ -171,8 +172,8 @@ public final class VersionedSecrets {
         Key.Version seen = requireSecret(secret.selectedVersion());
         Staging staging = SecretVersion.of(seen).isNotWritten() ? Staging.REPLACE : Staging.NEVER;
         List<Template> next = List.of(Template.of(object(secret.name(), value(value))));
-        Key added = TokenKeyAccess.keyOf(
-                keys.send(new KeyRequest.AddVersion(token.session(), seen.handle(), seen.number(), 0, staging, next)));
+        Key added = TokenKeyAccess.keyOf(keys.send(new KeyRequest.AddVersion(
+                token.asUser(), KeyTarget.of(seen.handle()), new VersionOptions(seen.number(), 0, staging), next)));
         return added.selecting(added.current());
     }
 
@@ -245,7 +246,7 @@ public final class VersionedSecrets {
 
     private KeyChangeResult send(String name, KeyTarget target, SecretChange change, Attributes content) {
         try {
-            return keys.send(new KeyRequest.ChangeSecret(token.session(), target, change, object(name, content)));
+            return keys.send(new KeyRequest.ChangeSecret(token.asUser(), target, change, object(name, content)));
         } catch (Refusal refusal) {
             throw explained(refusal, name);
         }
@@ -310,7 +311,7 @@ public final class VersionedSecrets {
     private KeyRequest.Changing destruction(String name, KeyTarget target, List<Integer> numbers) {
         Attributes replacement = object(name, Placeholder.DESTROYED_SECRET.attributes(""));
         return new KeyRequest.ChangeSecret(
-                token.session(), target, new SecretChange.Destroy(bounded(numbers)), replacement);
+                token.asUser(), target, new SecretChange.Destroy(bounded(numbers)), replacement);
     }
 
     private static List<Integer> bounded(List<Integer> numbers) {
@@ -336,7 +337,7 @@ public final class VersionedSecrets {
     public boolean configureIfPresent(String name, List<KeyEdit> edits, List<KeyEdit> resets) {
         SecretChange change = new SecretChange.Configure(edits, resets, false, List.of());
         return keys.sendIfPresent(new KeyRequest.ChangeSecret(
-                        token.session(), target(name), change, object(name, Attributes.NONE)))
+                        token.asUser(), target(name), change, object(name, Attributes.NONE)))
                 .isPresent();
     }
 

@@ -3,6 +3,7 @@ package io.craton.hsm.keys.token;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.TokenView;
+import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.SearchPage;
@@ -11,12 +12,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The identity and the session with which the key service calls one token. The admin API logs in for each request, and
+ * The identity and the session with which the key service calls one token. The admin API has one for each request, and
  * adapters for applications use {@code ResidentSessions}. Implementations are thread-safe.
  */
 public interface KeyCaller {
-    /** The token, and the session if there is one. Without a session, only states and limits can be changed. */
+    /** A caller that is not the token's user can change only states and limits. */
     KeyScope scope();
+
+    /** For a request that needs a session. A caller may open it only now, which changes its {@link #scope}. */
+    default Optional<SessionHandle> session() {
+        return scope().session();
+    }
 
     /** Runs one request with a new call, which carries the principal, the request number and the deadline. */
     <T> T call(Function<Call, T> request);

@@ -41,7 +41,7 @@ public record ObjectCreator(TokenAccess token) {
 
     /** The attributes that the object would have, including those that the token computes. */
     public Attributes check(Template template) {
-        return token.inSession(session -> new HsmRequest.CheckObject(session, copy(template)));
+        return token.ask(new HsmRequest.CheckObject(token.asUser(), copy(template)));
     }
 
     /** Creates all objects or none, whatever their names. */
@@ -51,12 +51,12 @@ public record ObjectCreator(TokenAccess token) {
 
     /** Creates all parts of a key or none, unless its name or ID is taken. */
     public List<ObjectHandle> createParts(String name, List<Template> parts) {
-        return token.create(name, KeyCreation.DEFAULT, session -> new HsmRequest.CreateObjects(session, copies(parts)));
+        return token.create(name, KeyCreation.DEFAULT, new HsmRequest.CreateObjects(token.asUser(), copies(parts)));
     }
 
     /** As {@link #createParts}, but returns the new key. */
     public Key createKey(String name, KeyCreation creation, List<Template> parts) {
-        return token.createKey(name, creation, session -> new HsmRequest.CreateObjects(session, copies(parts)));
+        return token.createKey(name, creation, new HsmRequest.CreateObjects(token.asUser(), copies(parts)));
     }
 
     /** A request wipes its templates. */

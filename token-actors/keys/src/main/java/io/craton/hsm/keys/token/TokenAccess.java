@@ -197,26 +197,22 @@ public final class TokenAccess {
     }
 
     /** Sends a request that creates a key. The token refuses it if another key has the name or the ID. */
-    public <R> R create(String name, KeyCreation creation, Function<SessionHandle, HsmRequest.Creating<R>> request) {
-        return send(name, creation, request.apply(session()), this::explained, (result, _) -> result);
+    public <R> R create(String name, KeyCreation creation, HsmRequest.Creating<R> request) {
+        return send(name, creation, request, this::explained, (result, _) -> result);
     }
 
     /** As {@link #create}, but returns the new key. */
-    public <R> Key createKey(
-            String name, KeyCreation creation, Function<SessionHandle, HsmRequest.Creating<R>> request) {
+    public <R> Key createKey(String name, KeyCreation creation, HsmRequest.Creating<R> request) {
         return createKey(name, creation, request, this::explained);
     }
 
     /** The same for a caller that explains a refusal itself. */
     public <R> Key createKey(
-            String name,
-            KeyCreation creation,
-            Function<SessionHandle, HsmRequest.Creating<R>> request,
-            Explanation explanation) {
+            String name, KeyCreation creation, HsmRequest.Creating<R> request, Explanation explanation) {
         Key key = send(
                 name,
                 creation,
-                request.apply(session()),
+                request,
                 explanation,
                 (_, call) -> TokenKeyAccess.keyOf(call.names().change().orElseThrow()));
         noted(new KeySelector.WithHandle(key.selected()), Optional.of(key));
@@ -284,7 +280,12 @@ public final class TokenAccess {
     }
 
     public SessionHandle session() {
-        return scope().session().orElseThrow(() -> Refusal.of(Fault.USER_NOT_LOGGED_IN));
+        return caller.session().orElseThrow(() -> Refusal.of(Fault.USER_NOT_LOGGED_IN));
+    }
+
+    /** The scope for a request that only the token's user may make. */
+    public KeyScope asUser() {
+        return Optional.of(scope()).filter(KeyScope::canBeUser).orElseThrow(() -> Refusal.of(Fault.USER_NOT_LOGGED_IN));
     }
 
     private static <R> R valueOf(Outcome<R> outcome, Call call, Explanation explanation) {

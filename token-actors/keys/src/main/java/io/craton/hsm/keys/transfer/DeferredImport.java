@@ -249,8 +249,8 @@ public record DeferredImport(KeyService keys, String name) {
                 .create(
                         name,
                         properties.creation().basedOn(CreationBasis.Relation.IMPORT, asRead(placeholder)),
-                        session ->
-                                key.unwrapped(session, use, material.wrapped().value(), ""));
+                        key.unwrapped(
+                                keys.token().session(), use, material.wrapped().value(), ""));
         return Optional.of(1);
     }
 

@@ -182,8 +182,8 @@ public final class IncomingTransfer {
             return token.create(
                     label(),
                     KeyCreation.DEFAULT.with(manifest.constraints().edits()).withCompanions(companions),
-                    session -> new HsmRequest.UnwrapKey(
-                            session, use, file.wrappedKey().toByteArray(), Template.of(template)));
+                    new HsmRequest.UnwrapKey(
+                            token.session(), use, file.wrappedKey().toByteArray(), Template.of(template)));
         } catch (Refusal refusal) {
             throw refusal.is(Fault.WRAPPED_KEY_INVALID)
                     ? Refusal.of(Fault.WRAPPED_KEY_INVALID, "The transfer file is damaged or has been changed.")

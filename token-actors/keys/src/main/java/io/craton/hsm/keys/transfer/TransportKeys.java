@@ -161,8 +161,8 @@ public record TransportKeys(KeyService keys) {
                 .createKey(
                         label,
                         creation,
-                        session -> new HsmRequest.GenerateKeyPair(
-                                session,
+                        new HsmRequest.GenerateKeyPair(
+                                keys.token().asUser(),
                                 Mechanism.RSA_PKCS_KEY_PAIR_GEN,
                                 Template.of(publicKey),
                                 Template.of(privateKey)));

@@ -176,7 +176,7 @@ public final class VersionOperation {
             BiFunction<SessionHandle, OperationSpec, HsmRequest.Creating<R>> request) {
         NameRules.check(newName);
         OperationSpec use = new OperationSpec(scheme.mechanism(), parameters, part());
-        return token.createKey(newName, creation, session -> request.apply(session, use), this::explained);
+        return token.createKey(newName, creation, request.apply(token.session(), use), this::explained);
     }
 
     private ObjectHandle part() {

@@ -147,7 +147,8 @@ class TokenRestoreIT {
         for (TokenEvent event : List.of(
                 new TokenEvent.TokenInitialized(
                         cause, "large", "0123456789abcdef", new WrappedSecret(Octets.EMPTY, 1, Octets.EMPTY)),
-                new TokenEvent.ObjectsCreated(cause, keys, new UserAndTime(new KeyUser("web", false), 0)))) {
+                new TokenEvent.ObjectsCreated(
+                        Optional.of(cause), keys, new UserAndTime(new KeyUser("web", false), 0)))) {
             token = TokenMachine.evolve(token, event);
         }
         Path file = directory.resolve("large.token");

@@ -37,13 +37,14 @@ public record KeyCommandSender(TokenClient tokens, SessionService sessions) {
         return new Requester(
                 KeyUser.of(call.principal().caller()),
                 Requester.grantsOf(call.policy(), scope.slot()),
-                scope.session().map(session -> new Requester.InSession(session, sessions.cause(call))));
+                scope.session().map(session -> new Requester.InSession(session, sessions.cause(call))),
+                scope.unattended().map(serial -> new Requester.Unattended(serial, call.request())));
     }
 
     /** Notes the leader's answer in the call, also if it is a refusal. */
     Outcome<KeyChangeResult> send(Call call, KeyScope scope, KeyCommand command) {
-        boolean hasSession = scope.session().isPresent();
-        if (!command.changes().flatMap(KeyChange::steps).allMatch(it -> isAllowed(call.principal(), hasSession, it))) {
+        boolean isUser = scope.canBeUser();
+        if (!command.changes().flatMap(KeyChange::steps).allMatch(it -> isAllowed(call.principal(), isUser, it))) {
             return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED);
         }
         if (call.remainingNanos() == 0) {
@@ -64,10 +65,10 @@ public record KeyCommandSender(TokenClient tokens, SessionService sessions) {
                 });
     }
 
-    /** A session proves the PIN. Without one, operators can stop a key, and nodes follow schedules. */
-    private static boolean isAllowed(Principal principal, boolean hasSession, KeyChange.Single step) {
+    /** Without being the token's user, operators can stop a key, and nodes follow schedules. */
+    private static boolean isAllowed(Principal principal, boolean isUser, KeyChange.Single step) {
         boolean isApplication = principal instanceof Principal.Application;
-        boolean mayAsk = hasSession || !isApplication;
+        boolean mayAsk = isUser || !isApplication;
         return switch (step) {
             case KeyChange.DestroyIfDue _, KeyChange.RepeatState _, KeyChange.RepeatEdit _ ->
                 principal.equals(Principal.NODE);
@@ -75,8 +76,8 @@ public record KeyCommandSender(TokenClient tokens, SessionService sessions) {
             case KeyChange.SetHold change -> change.hold() == KeyHold.OPERATOR ? !isApplication : mayAsk;
             case KeyChange.Edit change when concernsApproval(change) -> mayChangeApproval(principal, change);
             case KeyChange.Edit change ->
-                change.edits().stream().anyMatch(KeyEdit.OfText.class::isInstance) ? hasSession : mayAsk;
-            case KeyChange.Single _ -> hasSession;
+                change.edits().stream().anyMatch(KeyEdit.OfText.class::isInstance) ? isUser : mayAsk;
+            case KeyChange.Single _ -> isUser;
         };
     }
 

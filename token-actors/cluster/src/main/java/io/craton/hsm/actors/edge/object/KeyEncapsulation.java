@@ -6,6 +6,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.EncapsulatedKey;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -45,7 +46,7 @@ public final class KeyEncapsulation {
             return opened.asRefusal();
         }
         Outcome<Attributes> wanted = access.policies()
-                .completed(call, session, template, it -> ObjectRules.encapsulated(publicKey, it))
+                .completed(call, KeyScope.of(session), template, it -> ObjectRules.encapsulated(publicKey, it))
                 .map(it -> factory.marked(it, use.mechanism(), Operation.ENCAPSULATE));
         if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
             return wanted.asRefusal();
@@ -86,7 +87,7 @@ public final class KeyEncapsulation {
             return opened.asRefusal();
         }
         Outcome<Attributes> wanted = access.policies()
-                .completed(call, session, template, it -> ObjectRules.encapsulated(privateKey, it))
+                .completed(call, KeyScope.of(session), template, it -> ObjectRules.encapsulated(privateKey, it))
                 .flatMap(it -> permitted(call, session.slot(), it, privateKey, use.mechanism()))
                 .flatMap(it -> KeyTransport.mayReceive(access, call, session, use, it))
                 .map(it -> factory.marked(it, List.of(privateKey), use.mechanism(), Operation.DECAPSULATE));

@@ -12,7 +12,6 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.KeyScope;
-import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.mechanism.Pace;
@@ -50,15 +49,18 @@ public final class KeyMaterialFactory {
     }
 
     /** The caller has found its session. */
-    boolean usesDevice(SessionHandle session) {
-        return registry.token(session.slot()).device().isPresent();
+    boolean usesDevice(KeyScope scope) {
+        return custodians.deviceOf(scope).isPresent();
     }
 
-    /** Without a session, it asks the token's leader. */
+    /** For a caller that is not the token's user, it asks the token's leader. */
     private Outcome<Optional<DeviceBinding>> deviceOf(Call call, KeyScope scope) {
         if (scope.session().isPresent()) {
             return registry.session(call, scope.session().get())
                     .map(it -> it.token().device());
+        }
+        if (scope.canBeUser()) {
+            return Outcome.done(custodians.deviceOf(scope));
         }
         return tokens.ask(call, scope.slot(), to -> new TokenMessage.View(Optional.empty(), to))
                 .map(it -> it.view().device())

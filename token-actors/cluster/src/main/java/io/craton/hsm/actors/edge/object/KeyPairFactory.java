@@ -8,7 +8,6 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyPairHandles;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
@@ -39,12 +38,12 @@ public final class KeyPairFactory {
     }
 
     public Outcome<KeyPairHandles> generate(Call call, HsmRequest.GenerateKeyPair request) {
-        SessionHandle session = request.session();
+        KeyScope scope = request.scope();
         Mechanism mechanism = request.mechanism();
         return access.policies()
                 .completed(
                         call,
-                        session,
+                        scope,
                         request.privateTemplate(),
                         it -> ObjectRules.generatedKeyPair(mechanism, request.publicTemplate(), it),
                         KeyPairAttributes::privateKey)
@@ -52,9 +51,9 @@ public final class KeyPairFactory {
                         factory.marked(pair.publicKey(), mechanism, Operation.GENERATE_KEY_PAIR),
                         factory.marked(pair.privateKey(), mechanism, Operation.GENERATE_KEY_PAIR),
                         pair.wanted()))
-                .flatMap(pair -> factory.checked(call, session, pair.publicKey())
-                        .flatMap(_ -> factory.checked(call, session, pair.privateKey()))
-                        .flatMap(_ -> pairOnce(call, session, mechanism, pair, request.creation())));
+                .flatMap(pair -> factory.checked(call, scope, pair.publicKey())
+                        .flatMap(_ -> factory.checked(call, scope, pair.privateKey()))
+                        .flatMap(_ -> pairOnce(call, scope, mechanism, pair, request.creation())));
     }
 
     /**
@@ -62,11 +61,7 @@ public final class KeyPairFactory {
      * session object, that attempt may have stored only the private key.
      */
     private Outcome<KeyPairHandles> pairOnce(
-            Call call,
-            SessionHandle session,
-            Mechanism mechanism,
-            KeyPairAttributes pair,
-            Optional<KeyCreation> creation) {
+            Call call, KeyScope scope, Mechanism mechanism, KeyPairAttributes pair, Optional<KeyCreation> creation) {
         boolean onToken = pair.privateKey().flag(AttributeType.TOKEN);
         boolean isTogether = onToken == pair.publicKey().flag(AttributeType.TOKEN);
         if (!isTogether) {
@@ -74,20 +69,20 @@ public final class KeyPairFactory {
             call.receipts().decline();
         }
         Pace pace = mechanism.pace(Operation.GENERATE_KEY_PAIR);
-        Outcome<List<ObjectHandle>> before = pace == Pace.QUICK && !maker.usesDevice(session)
+        Outcome<List<ObjectHandle>> before = pace == Pace.QUICK && !maker.usesDevice(scope)
                 ? Outcome.done(List.of())
-                : placement.createdEarlier(call, session, onToken, isTogether ? 2 : 1, creation);
+                : placement.createdEarlier(call, scope, onToken, isTogether ? 2 : 1, creation);
         if (!(before instanceof Outcome.Done<List<ObjectHandle>>(List<ObjectHandle> made))) {
             return before.asRefusal();
         }
         if (made.isEmpty()) {
             Function<KeyCustodian, Outcome<CheckedKey>> generate = it -> it.generateKeyPair(mechanism, pair.wanted());
-            return maker.make(call, KeyScope.of(session), pair.privateKey(), pace, generate)
-                    .flatMap(generated -> placePair(call, session, pair, generated, creation));
+            return maker.make(call, scope, pair.privateKey(), pace, generate)
+                    .flatMap(generated -> placePair(call, scope, pair, generated, creation));
         }
         return isTogether
                 ? Outcome.done(new KeyPairHandles(made.getFirst(), made.getLast()))
-                : placePublicKeyOf(call, session, made.getFirst(), pair.publicKey());
+                : placePublicKeyOf(call, scope, made.getFirst(), pair.publicKey());
     }
 
     /**
@@ -95,22 +90,18 @@ public final class KeyPairFactory {
      * atomically.
      */
     private Outcome<KeyPairHandles> placePair(
-            Call call,
-            SessionHandle session,
-            KeyPairAttributes pair,
-            CheckedKey generated,
-            Optional<KeyCreation> creation) {
+            Call call, KeyScope scope, KeyPairAttributes pair, CheckedKey generated, Optional<KeyCreation> creation) {
         try (Draft publicKey = new Draft(ObjectRules.withFacts(pair.publicKey(), generated.facts()), Optional.empty());
                 Draft privateKey =
                         new Draft(ObjectRules.withFacts(pair.privateKey(), generated.facts()), generated.material())) {
             if (publicKey.isOnToken() == privateKey.isOnToken()) {
                 return placement
-                        .place(call, session, List.of(publicKey, privateKey), creation)
+                        .place(call, scope, List.of(publicKey, privateKey), creation)
                         .map(handles -> new KeyPairHandles(handles.get(0), handles.get(1)));
             }
             return placement
-                    .place(call, session, List.of(privateKey), creation)
-                    .flatMap(made -> placePublicKeyOf(call, session, made.getFirst(), pair.publicKey()));
+                    .place(call, scope, List.of(privateKey), creation)
+                    .flatMap(made -> placePublicKeyOf(call, scope, made.getFirst(), pair.publicKey()));
         }
     }
 
@@ -119,11 +110,11 @@ public final class KeyPairFactory {
      * different pair.
      */
     private Outcome<KeyPairHandles> placePublicKeyOf(
-            Call call, SessionHandle session, ObjectHandle privateKey, Attributes publicKey) {
-        return access.open(call, session, privateKey)
+            Call call, KeyScope scope, ObjectHandle privateKey, Attributes publicKey) {
+        return access.open(call, scope.session().orElseThrow(), privateKey)
                 .map(resolved -> ObjectRules.publicKeyOf(resolved.object().attributes(), publicKey))
-                .flatMap(complete -> placement.place(
-                        call, session, List.of(new Draft(complete, Optional.empty())), Optional.empty()))
+                .flatMap(complete ->
+                        placement.place(call, scope, List.of(new Draft(complete, Optional.empty())), Optional.empty()))
                 .map(made -> new KeyPairHandles(made.getFirst(), privateKey));
     }
 }

@@ -16,7 +16,6 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
@@ -82,10 +81,7 @@ public final class KeyRequestHandler {
         if (!isAllowed(call.principal(), request)) {
             return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.LIFECYCLE_NOT_GRANTED);
         }
-        Outcome<?> opened = scope.session()
-                .<Outcome<?>>map(session -> registry.session(call, session))
-                .orElseGet(
-                        () -> registry.isKnownSlot(scope.slot()) ? Outcome.OK : Outcome.refused(Fault.SLOT_ID_INVALID));
+        Outcome<?> opened = registry.require(call, scope);
         return opened.isDone() ? dispatch(call, scope, request) : opened;
     }
 
@@ -156,7 +152,7 @@ public final class KeyRequestHandler {
     private Outcome<KeyChangeResult> schedule(Call call, KeyRequest.Change request) {
         return find(call, request)
                 .map(key -> key.selectedVersion().main().attributes())
-                .flatMap(main -> successors.check(request.scope().slot(), main))
+                .flatMap(main -> successors.check(request.scope(), main))
                 .flatMap(_ -> apply(call, request));
     }
 
@@ -166,7 +162,7 @@ public final class KeyRequestHandler {
             return Outcome.refused(KeyRefusal.NO_DEVICE);
         }
         return unwrapped.adopt(
-                call, request, device, drafts -> placement.place(call, request.session(), drafts, request.creation()));
+                call, request, device, drafts -> placement.place(call, request.scope(), drafts, request.creation()));
     }
 
     private static boolean isTooLong(KeySelector selector) {
@@ -239,14 +235,14 @@ public final class KeyRequestHandler {
     /** Only a write is sure to need its object, so the other changes go on without it if the caller may not create it. */
     private Outcome<KeyChangeResult> changeSecret(Call call, KeyRequest.ChangeSecret request) {
         KeyScope scope = request.scope();
-        Outcome<List<NewObject>> shared = sealed(call, request.session(), request.object());
+        Outcome<List<NewObject>> shared = sealed(call, scope, request.object());
         Outcome<List<NewObject>> object = call.policy()
                 .ownerOfNewObjects(scope.slot())
                 .filter(_ -> Denial.of(shared).isPresent())
                 .map(owner -> request.object().toBuilder()
                         .put(AttributeType.VENDOR_OWNER, owner)
                         .build())
-                .map(owned -> sealed(call, request.session(), owned))
+                .map(owned -> sealed(call, scope, owned))
                 .orElse(shared);
         boolean isOptional = Denial.of(object).isPresent() && !(request.change() instanceof SecretChange.Write);
         Outcome<KeyChangeResult> changed = (isOptional ? Outcome.done(List.<NewObject>of()) : object)
@@ -257,19 +253,19 @@ public final class KeyRequestHandler {
         return isOptional && lackedObject ? object.asRefusal() : changed;
     }
 
-    private Outcome<List<NewObject>> sealed(Call call, SessionHandle session, Attributes object) {
+    private Outcome<List<NewObject>> sealed(Call call, KeyScope scope, Attributes object) {
         return factory.withDrafts(
                 call,
-                session,
+                scope,
                 List.of(Template.of(object)),
-                drafts -> Outcome.done(placement.sealed(session.slot(), drafts)));
+                drafts -> Outcome.done(placement.sealed(scope.slot(), drafts)));
     }
 
     private Outcome<List<ObjectHandle>> unwrap(Call call, KeyRequest.Unwrap request) {
         KeyRequest.Predecessor after = request.predecessor().orElse(null);
         if (after == null) {
             return unwrapped.withDrafts(
-                    call, request, drafts -> placement.place(call, request.session(), drafts, request.creation()));
+                    call, request, drafts -> placement.place(call, request.scope(), drafts, request.creation()));
         }
         return isTooLong(after.target().selector())
                 ? Outcome.refused(KeyRefusal.NO_SUCH_KEY)
@@ -285,7 +281,7 @@ public final class KeyRequestHandler {
         List<Template> templates = request.certificates().stream()
                 .map(it -> certificateOf(key.selectedVersion(), it))
                 .toList();
-        return factory.withDrafts(call, request.session(), templates, drafts -> {
+        return factory.withDrafts(call, scope, templates, drafts -> {
             KeyCommand command = new KeyCommand.ReplaceCertificates(
                     requester(call, scope), request.target(), placement.sealed(scope.slot(), drafts), request.then());
             return commands.send(call, scope, command);

@@ -11,6 +11,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -124,7 +125,7 @@ public final class KeyTransport {
             return opened.asRefusal();
         }
         Outcome<Attributes> wanted = access.policies()
-                .completed(call, session, template, it -> ObjectRules.unwrapped(unwrappingKey, it))
+                .completed(call, KeyScope.of(session), template, it -> ObjectRules.unwrapped(unwrappingKey, it))
                 .flatMap(it -> mayReceive(access, call, session, use, it))
                 .map(it -> factory.marked(it, List.of(unwrappingKey), use.mechanism(), Operation.UNWRAP));
         if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
@@ -210,7 +211,7 @@ public final class KeyTransport {
         // A key that contains its sources is not made extractable by a default.
         Outcome<Attributes> completed = use.mechanism().inheritsSensitivity()
                 ? rules.apply(template)
-                : access.policies().completed(call, session, template, rules);
+                : access.policies().completed(call, KeyScope.of(session), template, rules);
         if (!(completed instanceof Outcome.Done<Attributes>(Attributes wanted))) {
             return completed.asRefusal();
         }

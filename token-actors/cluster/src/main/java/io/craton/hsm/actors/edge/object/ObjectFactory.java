@@ -5,15 +5,20 @@ import io.craton.hsm.actors.edge.operation.DataPlane;
 import io.craton.hsm.actors.edge.session.Custodians;
 import io.craton.hsm.actors.edge.session.EdgeObject;
 import io.craton.hsm.actors.edge.session.EdgeSession;
+import io.craton.hsm.actors.edge.session.GrantChecks;
 import io.craton.hsm.actors.edge.session.ObjectResolver;
 import io.craton.hsm.actors.edge.session.SessionRegistry;
 import io.craton.hsm.actors.edge.session.SessionService;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.KeyScope;
+import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -79,30 +84,30 @@ public final class ObjectFactory {
     }
 
     public Outcome<ObjectHandle> create(Call call, HsmRequest.CreateObject request) {
-        SessionHandle session = request.session();
+        KeyScope scope = request.scope();
         Template template = request.template();
-        Outcome<Attributes> wanted = completed(call, session, template);
+        Outcome<Attributes> wanted = completed(call, scope, template);
         if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
             return wanted.asRefusal();
         }
-        Supplier<Outcome<ObjectHandle>> make = () -> imported(call, session, attributes, template)
-                .flatMap(draft -> withCheckValue(session, draft))
-                .flatMap(draft -> placeOne(call, session, template, draft, request.creation()));
-        return once(call, session, KeyPace.ofImport(attributes), attributes, request.creation(), make);
+        Supplier<Outcome<ObjectHandle>> make = () -> imported(call, scope, attributes, template)
+                .flatMap(draft -> withCheckValue(scope, draft))
+                .flatMap(draft -> placeOne(call, scope, template, draft, request.creation()));
+        return once(call, scope, KeyPace.ofImport(attributes), attributes, request.creation(), make);
     }
 
     public Outcome<List<ObjectHandle>> createAll(Call call, HsmRequest.CreateObjects request) {
-        SessionHandle session = request.session();
+        KeyScope scope = request.scope();
         List<Template> templates = request.templates();
         return templates.isEmpty()
                 ? Outcome.refused(Fault.ARGUMENTS_BAD)
                 : withDrafts(
-                        call, session, templates, drafts -> placement.place(call, session, drafts, request.creation()));
+                        call, scope, templates, drafts -> placement.place(call, scope, drafts, request.creation()));
     }
 
     /** Checks and imports token objects, and passes them to {@code store}. The caller still owns the templates. */
     <T> Outcome<T> withDrafts(
-            Call call, SessionHandle session, List<Template> templates, Function<List<Draft>, Outcome<T>> store) {
+            Call call, KeyScope scope, List<Template> templates, Function<List<Draft>, Outcome<T>> store) {
         if (templates.size() > HsmRequest.CreateObjects.MAX_OBJECTS
                 || !templates.stream().allMatch(it -> it.attributes().flag(AttributeType.TOKEN))) {
             return Outcome.refused(Fault.ARGUMENTS_BAD);
@@ -111,7 +116,7 @@ public final class ObjectFactory {
         try {
             Outcome<Boolean> drafted = Outcome.done(true);
             for (Template template : templates) {
-                drafted = drafted.flatMap(_ -> drafted(call, session, template)).map(drafts::add);
+                drafted = drafted.flatMap(_ -> drafted(call, scope, template)).map(drafts::add);
             }
             return drafted.flatMap(_ -> store.apply(drafts));
         } finally {
@@ -120,34 +125,34 @@ public final class ObjectFactory {
     }
 
     /** Creates nothing in a device, which may therefore still refuse the key. */
-    public Outcome<Attributes> check(Call call, SessionHandle session, Template template) {
-        Outcome<Attributes> wanted = completed(call, session, template);
+    public Outcome<Attributes> check(Call call, KeyScope scope, Template template) {
+        Outcome<Attributes> wanted = completed(call, scope, template);
         if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
             return wanted.asRefusal();
         }
-        SlotId slot = session.slot();
+        Optional<DeviceBinding> device = custodians.deviceOf(scope);
         Function<Function<KeyCustodian, Outcome<CheckedKey>>, Outcome<CheckedKey>> run = work -> custodians
-                .of(slot)
-                .flatMap(it -> custodians.run(call, slot, KeyPace.ofImport(attributes), () -> work.apply(it)));
+                .of(device)
+                .flatMap(it -> custodians.run(call, device, KeyPace.ofImport(attributes), () -> work.apply(it)));
         return imported(attributes, template, run)
-                .flatMap(draft -> withCheckValue(session, draft))
+                .flatMap(draft -> withCheckValue(scope, draft))
                 .map(draft -> {
                     draft.close();
                     return draft.attributes();
                 });
     }
 
-    private Outcome<Draft> drafted(Call call, SessionHandle session, Template template) {
-        return completed(call, session, template)
-                .flatMap(attributes -> imported(call, session, attributes, template))
-                .flatMap(draft -> withCheckValue(session, draft));
+    private Outcome<Draft> drafted(Call call, KeyScope scope, Template template) {
+        return completed(call, scope, template)
+                .flatMap(attributes -> imported(call, scope, attributes, template))
+                .flatMap(draft -> withCheckValue(scope, draft));
     }
 
-    private Outcome<Attributes> completed(Call call, SessionHandle session, Template template) {
+    private Outcome<Attributes> completed(Call call, KeyScope scope, Template template) {
         return access.policies()
-                .completed(call, session, template, ObjectRules::created)
+                .completed(call, scope, template, ObjectRules::created)
                 .map(this::marked)
-                .flatMap(attributes -> checked(call, session, attributes));
+                .flatMap(attributes -> checked(call, scope, attributes));
     }
 
     /**
@@ -156,24 +161,22 @@ public final class ObjectFactory {
      */
     private Outcome<ObjectHandle> once(
             Call call,
-            SessionHandle session,
+            KeyScope scope,
             Pace pace,
             Attributes wanted,
             Optional<KeyCreation> creation,
             Supplier<Outcome<ObjectHandle>> make) {
         return pace == Pace.QUICK
-                        && !(maker.usesDevice(session) && wanted.keyType().isPresent())
+                        && !(maker.usesDevice(scope) && wanted.keyType().isPresent())
                 ? make.get()
                 : placement
-                        .createdEarlier(call, session, wanted.flag(AttributeType.TOKEN), 1, creation)
+                        .createdEarlier(call, scope, wanted.flag(AttributeType.TOKEN), 1, creation)
                         .flatMap(made -> made.isEmpty() ? make.get() : Outcome.done(made.getFirst()));
     }
 
-    private Outcome<Draft> imported(Call call, SessionHandle session, Attributes attributes, Template template) {
+    private Outcome<Draft> imported(Call call, KeyScope scope, Attributes attributes, Template template) {
         return imported(
-                attributes,
-                template,
-                work -> maker.make(call, KeyScope.of(session), attributes, KeyPace.ofImport(attributes), work));
+                attributes, template, work -> maker.make(call, scope, attributes, KeyPace.ofImport(attributes), work));
     }
 
     private static Outcome<Draft> imported(
@@ -209,19 +212,19 @@ public final class ObjectFactory {
         try (value) {
             return once(
                     call,
-                    session,
+                    KeyScope.of(session),
                     pace,
                     attributes,
                     creation,
                     () -> accepted(call, session, attributes, value)
-                            .flatMap(draft -> placeOne(call, session, template, draft, creation)));
+                            .flatMap(draft -> placeOne(call, KeyScope.of(session), template, draft, creation)));
         }
     }
 
     /** Validates an unwrapped key without storing it. Closes {@code value}. The caller closes the result. */
     Outcome<Draft> accepted(Call call, SessionHandle session, Attributes attributes, KeyMaterial value) {
         try (value) {
-            return checked(call, session, attributes)
+            return checked(call, KeyScope.of(session), attributes)
                     .flatMap(_ -> maker.make(
                             call,
                             KeyScope.of(session),
@@ -229,7 +232,7 @@ public final class ObjectFactory {
                             KeyPace.ofImport(attributes),
                             custodian -> custodian.accept(attributes, value)))
                     .flatMap(key -> draft(attributes, key))
-                    .flatMap(draft -> withCheckValue(session, draft));
+                    .flatMap(draft -> withCheckValue(KeyScope.of(session), draft));
         }
     }
 
@@ -249,7 +252,7 @@ public final class ObjectFactory {
                 }
                 drafts.add(placement.ids().withDefault(made, template));
             }
-            return placement.place(call, session, drafts, Optional.empty());
+            return placement.place(call, KeyScope.of(session), drafts, Optional.empty());
         } finally {
             drafts.forEach(Draft::close);
             values.forEach(KeyMaterial::close);
@@ -257,11 +260,11 @@ public final class ObjectFactory {
     }
 
     private Outcome<Draft> acceptedSecret(Call call, SessionHandle session, Attributes wanted, KeyMaterial value) {
-        return checked(call, session, wanted)
+        return checked(call, KeyScope.of(session), wanted)
                 .flatMap(_ -> maker.make(
                         call, KeyScope.of(session), wanted, Pace.QUICK, custodian -> custodian.accept(wanted, value)))
                 .map(key -> new Draft(ObjectRules.withFacts(wanted, key.facts()), key.material()))
-                .flatMap(draft -> withCheckValue(session, draft));
+                .flatMap(draft -> withCheckValue(KeyScope.of(session), draft));
     }
 
     /** Keeps a key with limits from being counted for objects that the caller may not create. They are checked again when they are stored. */
@@ -269,7 +272,7 @@ public final class ObjectFactory {
         return key -> {
             Outcome<?> all = Outcome.OK;
             for (Attributes object : key.limits().isEmpty() ? List.<Attributes>of() : objects) {
-                all = all.flatMap(_ -> checked(call, session, object));
+                all = all.flatMap(_ -> checked(call, KeyScope.of(session), object));
             }
             return all;
         };
@@ -283,17 +286,17 @@ public final class ObjectFactory {
             Attributes attributes,
             CheckedKey key,
             Optional<KeyCreation> creation) {
-        Outcome<Attributes> checked = checked(call, session, attributes);
+        Outcome<Attributes> checked = checked(call, KeyScope.of(session), attributes);
         if (!checked.isDone()) {
             key.close();
         }
         return checked.flatMap(_ -> draft(attributes, key))
-                .flatMap(draft -> withCheckValue(session, draft))
-                .flatMap(complete -> placeOne(call, session, template, complete, creation));
+                .flatMap(draft -> withCheckValue(KeyScope.of(session), draft))
+                .flatMap(complete -> placeOne(call, KeyScope.of(session), template, complete, creation));
     }
 
-    private Outcome<Draft> withCheckValue(SessionHandle session, Draft draft) {
-        return withCheckValue(custodians.of(session.slot()), draft);
+    private Outcome<Draft> withCheckValue(KeyScope scope, Draft draft) {
+        return withCheckValue(custodians.of(scope), draft);
     }
 
     /** Adds the check value if the object has one and its template does not suppress it. A refusal closes the draft. */
@@ -337,10 +340,10 @@ public final class ObjectFactory {
             return wanted.asRefusal();
         }
         return sessions.checkChange(call, session, original.attributes(), copy)
-                .flatMap(_ -> checked(call, session, copy))
+                .flatMap(_ -> checked(call, KeyScope.of(session), copy))
                 .flatMap(_ -> access.states().announceCopy(call, slot, source, copy))
                 .map(_ -> new Draft(noteMode(call, copy), original.material()))
-                .flatMap(draft -> placeOne(call, session, changes, draft, Optional.empty()));
+                .flatMap(draft -> placeOne(call, KeyScope.of(session), changes, draft, Optional.empty()));
     }
 
     /** Marks a new key as created in approved mode, if it was. */
@@ -375,19 +378,19 @@ public final class ObjectFactory {
     }
 
     public Outcome<ObjectHandle> generateKey(Call call, HsmRequest.GenerateKey request) {
-        SessionHandle session = request.session();
+        KeyScope scope = request.scope();
         Mechanism mechanism = request.mechanism();
         Template template = request.template();
         Outcome<Attributes> wanted = access.policies()
-                .completed(call, session, template, it -> ObjectRules.generatedSecretKey(mechanism, it))
+                .completed(call, scope, template, it -> ObjectRules.generatedSecretKey(mechanism, it))
                 .map(it -> marked(it, mechanism, Operation.GENERATE))
-                .flatMap(it -> checked(call, session, it));
+                .flatMap(it -> checked(call, scope, it));
         if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
             return wanted.asRefusal();
         }
-        Supplier<Outcome<ObjectHandle>> make = () -> secretKey(call, KeyScope.of(session), mechanism, attributes)
-                .flatMap(draft -> placeOne(call, session, template, draft, request.creation()));
-        return once(call, session, Pace.QUICK, attributes, request.creation(), make);
+        Supplier<Outcome<ObjectHandle>> make = () -> secretKey(call, scope, mechanism, attributes)
+                .flatMap(draft -> placeOne(call, scope, template, draft, request.creation()));
+        return once(call, scope, Pace.QUICK, attributes, request.creation(), make);
     }
 
     Outcome<Draft> secretKey(Call call, KeyScope scope, Mechanism mechanism, Attributes attributes) {
@@ -410,9 +413,10 @@ public final class ObjectFactory {
             Secret password,
             Template template) {
         Outcome<Attributes> wanted = access.policies()
-                .completed(call, session, template, it -> ObjectRules.passwordKey(Mechanism.PKCS5_PBKD2, it))
+                .completed(
+                        call, KeyScope.of(session), template, it -> ObjectRules.passwordKey(Mechanism.PKCS5_PBKD2, it))
                 .map(this::marked)
-                .flatMap(it -> checked(call, session, it));
+                .flatMap(it -> checked(call, KeyScope.of(session), it));
         if (!(wanted instanceof Outcome.Done<Attributes>(Attributes attributes))) {
             return wanted.asRefusal();
         }
@@ -421,15 +425,36 @@ public final class ObjectFactory {
                 password, parameters, valueBytes(attributes), () -> call.remainingNanos() > 0);
         Supplier<Outcome<ObjectHandle>> make = () -> maker.make(call, KeyScope.of(session), attributes, pace, derive)
                 .map(material -> new Draft(attributes, Optional.of(material)))
-                .flatMap(draft -> placeOne(call, session, template, draft, Optional.empty()));
-        return once(call, session, pace, attributes, Optional.empty(), make);
+                .flatMap(draft -> placeOne(call, KeyScope.of(session), template, draft, Optional.empty()));
+        return once(call, KeyScope.of(session), pace, attributes, Optional.empty(), make);
     }
 
     /**
      * Checks the grants, the key policy and trust rules. Also fails early for a token object in a read-only session and
      * for a private object without a user login.
      */
-    Outcome<Attributes> checked(Call call, SessionHandle handle, Attributes attributes) {
+    Outcome<Attributes> checked(Call call, KeyScope scope, Attributes attributes) {
+        return scope.session()
+                .map(session -> checkInSession(call, session, attributes))
+                .orElseGet(() -> checkWithoutSession(call, scope, attributes))
+                .flatMap(_ -> access.policies().enforce(call, scope.slot(), it -> it.checkStored(attributes)))
+                .map(_ -> attributes);
+    }
+
+    /** Only operators get here, whose grants cover all names. */
+    private static Outcome<Outcome.Unit> checkWithoutSession(Call call, KeyScope scope, Attributes attributes) {
+        if (!scope.canBeUser() || !(call.principal() instanceof Principal.Operator)) {
+            return Outcome.refused(Fault.USER_NOT_LOGGED_IN);
+        }
+        if (!attributes.flag(AttributeType.TOKEN)) {
+            return Outcome.refused(Fault.SESSION_HANDLE_INVALID);
+        }
+        return GrantChecks.require(call, scope.slot(), Right.CREATE, attributes, Denial.CREATE_NOT_GRANTED)
+                .flatMap(_ ->
+                        Outcome.enforce(ObjectRules.checkTrust(Attributes.NONE, attributes, Optional.of(Role.USER))));
+    }
+
+    private Outcome<Outcome.Unit> checkInSession(Call call, SessionHandle handle, Attributes attributes) {
         Outcome<EdgeSession> found = registry.session(call, handle);
         if (!(found instanceof Outcome.Done<EdgeSession>(EdgeSession session))) {
             return found.asRefusal();
@@ -445,25 +470,23 @@ public final class ObjectFactory {
         }
         return access.grants()
                 .checkCreate(call, session, attributes)
-                .flatMap(_ -> sessions.checkCreation(call, handle, attributes))
-                .flatMap(_ -> access.policies().enforce(call, handle.slot(), it -> it.checkStored(attributes)))
-                .map(_ -> attributes);
+                .flatMap(_ -> sessions.checkCreation(call, handle, attributes));
     }
 
     private Outcome<ObjectHandle> placeOne(
-            Call call, SessionHandle session, Template template, Draft draft, Optional<KeyCreation> creation) {
+            Call call, KeyScope scope, Template template, Draft draft, Optional<KeyCreation> creation) {
         try (draft) {
             Draft main = placement.ids().withDefault(draft, template);
             List<Attributes> companions = creation.map(KeyCreation::companions).orElse(List.of());
             if (companions.isEmpty()) {
-                return placement.place(call, session, List.of(main), creation).map(List::getFirst);
+                return placement.place(call, scope, List.of(main), creation).map(List::getFirst);
             }
             List<Template> templates = companions.stream().map(Template::of).toList();
             Optional<KeyCreation> plain = creation.map(it -> it.withCompanions(List.of()));
-            Outcome<List<ObjectHandle>> placed = withDrafts(call, session, templates, others -> {
+            Outcome<List<ObjectHandle>> placed = withDrafts(call, scope, templates, others -> {
                 List<Draft> all =
                         Stream.concat(Stream.of(main), others.stream()).toList();
-                return placement.place(call, session, all, plain);
+                return placement.place(call, scope, all, plain);
             });
             return placed.map(List::getFirst);
         }

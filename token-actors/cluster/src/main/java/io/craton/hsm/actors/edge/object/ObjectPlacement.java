@@ -84,8 +84,7 @@ public final class ObjectPlacement {
     }
 
     /** Seals and stores the drafts, which must all be token objects or all session objects. */
-    Outcome<List<ObjectHandle>> place(
-            Call call, SessionHandle session, List<Draft> given, Optional<KeyCreation> creation) {
+    Outcome<List<ObjectHandle>> place(Call call, KeyScope scope, List<Draft> given, Optional<KeyCreation> creation) {
         List<Draft> drafts = creation.map(it -> numbered(ids.completed(given), it.firstVersion()))
                 .orElse(given);
         if (call.remainingNanos() == 0) {
@@ -100,14 +99,14 @@ public final class ObjectPlacement {
         Sealer sealer = onToken ? transit : kept;
         List<NewObject> objects = IntStream.range(0, drafts.size())
                 .mapToObj(i -> sealed(
-                        session.slot(),
+                        scope.slot(),
                         drafts.get(i),
                         sealer,
                         creation.flatMap(KeyCreation::uid).filter(_ -> i == 0).orElseGet(uids::next)))
                 .toList();
-        Outcome<Result> result = onToken
-                ? store(call, session, objects, creation)
-                : registry.execute(call, session, new SessionCommand.CreateObjects(sessions.request(call), objects));
+        Outcome<Result> result = onToken && creation.isPresent()
+                ? storeKey(call, scope, objects, creation.get())
+                : sessionOf(scope).flatMap(session -> store(call, session, objects, onToken));
         return result.flatMap(made -> made instanceof Result.Objects(List<ObjectHandle> first) && hasHistory
                         ? Outcome.done(first)
                         : handles(made, drafts.size()))
@@ -138,15 +137,18 @@ public final class ObjectPlacement {
         return handles;
     }
 
-    private Outcome<Result> store(
-            Call call, SessionHandle session, List<NewObject> objects, Optional<KeyCreation> creation) {
-        if (creation.isPresent()) {
-            KeyScope scope = KeyScope.of(session);
-            return commands.send(
-                            call,
-                            scope,
-                            new KeyCommand.Create(commands.requester(call, scope), objects, creation.get()))
-                    .map(created -> new Result.Objects(created.objects()));
+    private static Outcome<SessionHandle> sessionOf(KeyScope scope) {
+        return scope.session().map(Outcome::done).orElseGet(() -> Outcome.refused(Fault.SESSION_HANDLE_INVALID));
+    }
+
+    private Outcome<Result> storeKey(Call call, KeyScope scope, List<NewObject> objects, KeyCreation creation) {
+        return commands.send(call, scope, new KeyCommand.Create(commands.requester(call, scope), objects, creation))
+                .map(created -> new Result.Objects(created.objects()));
+    }
+
+    private Outcome<Result> store(Call call, SessionHandle session, List<NewObject> objects, boolean onToken) {
+        if (!onToken) {
+            return registry.execute(call, session, new SessionCommand.CreateObjects(sessions.request(call), objects));
         }
         UserAndTime by = new UserAndTime(KeyUser.of(call.names().caller()), time.millis());
         List<String> grants = Requester.grantsOf(call.policy(), session.slot());
@@ -163,13 +165,14 @@ public final class ObjectPlacement {
      * @param count how many objects the request creates there
      */
     Outcome<List<ObjectHandle>> createdEarlier(
-            Call call, SessionHandle session, boolean onToken, int count, Optional<KeyCreation> creation) {
+            Call call, KeyScope scope, boolean onToken, int count, Optional<KeyCreation> creation) {
         if (creation.isPresent()) {
             return Outcome.done(List.of());
         }
-        Outcome<Result> result = onToken
-                ? sessions.ask(call, session.slot(), new TokenCommand.FindResult(sessions.cause(call)))
-                : registry.execute(call, session, new SessionCommand.FindResult(sessions.request(call)));
+        Outcome<Result> result = sessionOf(scope)
+                .flatMap(session -> onToken
+                        ? sessions.ask(call, session.slot(), new TokenCommand.FindResult(sessions.cause(call)))
+                        : registry.execute(call, session, new SessionCommand.FindResult(sessions.request(call))));
         return result.flatMap(it -> it.equals(Result.NOTHING) ? Outcome.done(List.of()) : handles(it, count));
     }
 

@@ -53,7 +53,7 @@ public final class SuccessorFactory {
      * @param size which the caller has chosen, and the plan already has; otherwise empty
      */
     Outcome<List<NewObject>> generate(Call call, KeyScope scope, Successor plan, Attributes size) {
-        Outcome<?> allowed = size.equals(Attributes.NONE) ? Outcome.OK : checkResized(call, scope.slot(), plan, size);
+        Outcome<?> allowed = size.equals(Attributes.NONE) ? Outcome.OK : checkResized(call, scope, plan, size);
         if (!allowed.isDone()) {
             return allowed.asRefusal();
         }
@@ -61,7 +61,7 @@ public final class SuccessorFactory {
     }
 
     /** Refuses a key whose successors the token's custodian does not generate. */
-    Outcome<?> check(SlotId slot, Attributes key) {
+    Outcome<?> check(KeyScope scope, Attributes key) {
         Successor plan = Successor.of(key, Optional.empty(), Octets.EMPTY)
                 .filter(Successor::isValid)
                 .orElse(null);
@@ -69,24 +69,27 @@ public final class SuccessorFactory {
             // The leader refuses, and knows the reason.
             return Outcome.OK;
         }
-        return check(slot, plan);
+        return check(scope, plan);
     }
 
     /** Refuses a chosen size that the caller could not give a new key. */
-    private Outcome<?> checkResized(Call call, SlotId slot, Successor plan, Attributes size) {
+    private Outcome<?> checkResized(Call call, KeyScope scope, Successor plan, Attributes size) {
         if (!Successor.withoutSize(size).equals(Attributes.NONE)) {
             return Outcome.refused(Fault.ARGUMENTS_BAD);
         }
         if (!call.policy()
-                .permits(Right.CREATE, slot, plan.key().toBuilder().putAll(size).build())) {
+                .permits(
+                        Right.CREATE,
+                        scope.slot(),
+                        plan.key().toBuilder().putAll(size).build())) {
             return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.CREATE_NOT_GRANTED);
         }
-        return plan.isValid() ? check(slot, plan) : Outcome.refused(Fault.KEY_SIZE_RANGE);
+        return plan.isValid() ? check(scope, plan) : Outcome.refused(Fault.KEY_SIZE_RANGE);
     }
 
-    private Outcome<?> check(SlotId slot, Successor plan) {
+    private Outcome<?> check(KeyScope scope, Successor plan) {
         return custodians
-                .of(slot)
+                .of(scope)
                 .flatMap(custodian -> custodian.serves(plan.mechanism(), plan.operation())
                         ? plan.check(custodian.isInApprovedMode() ? MechanismPolicy.APPROVED : MechanismPolicy.STANDARD)
                         : Outcome.refused(Fault.MECHANISM_INVALID));

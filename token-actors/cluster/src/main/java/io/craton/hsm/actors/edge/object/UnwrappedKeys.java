@@ -8,6 +8,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Successor;
@@ -55,7 +56,7 @@ public final class UnwrappedKeys {
                     && !KeySpec.describe(main.attributes()).equals(request.kind())) {
                 return Outcome.refused(Fault.KEY_SIZE_RANGE);
             }
-            return withPublicKey(call, request.session(), request.publicKey(), main, store);
+            return withPublicKey(call, request.scope(), request.publicKey(), main, store);
         }
     }
 
@@ -67,7 +68,7 @@ public final class UnwrappedKeys {
             return adopted.asRefusal();
         }
         try (main) {
-            return withPublicKey(call, request.session(), Successor.counterpart(main.attributes()), main, store);
+            return withPublicKey(call, request.scope(), Successor.counterpart(main.attributes()), main, store);
         }
     }
 
@@ -90,7 +91,7 @@ public final class UnwrappedKeys {
 
     /** Passes a key to {@code store}, followed by its public key if it has one. */
     <T> Outcome<T> withPublicKey(
-            Call call, SessionHandle session, Attributes wanted, Draft main, Function<List<Draft>, Outcome<T>> store) {
+            Call call, KeyScope scope, Attributes wanted, Draft main, Function<List<Draft>, Outcome<T>> store) {
         Optional<Octets> info = main.attributes().bytes(AttributeType.PUBLIC_KEY_INFO);
         if (info.isEmpty()) {
             return store.apply(List.of(main));
@@ -102,7 +103,6 @@ public final class UnwrappedKeys {
             throw new IllegalStateException("the module has computed a malformed public key", e);
         }
         Template publicKey = Template.of(wanted.toBuilder().putAll(value).build());
-        return factory.withDrafts(
-                call, session, List.of(publicKey), half -> store.apply(List.of(main, half.getFirst())));
+        return factory.withDrafts(call, scope, List.of(publicKey), half -> store.apply(List.of(main, half.getFirst())));
     }
 }

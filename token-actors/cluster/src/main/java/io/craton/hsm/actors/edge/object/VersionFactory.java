@@ -165,17 +165,14 @@ record VersionFactory(
             return Outcome.refused(KeyRefusal.OTHER_KIND);
         }
         if (!current.main().isKey()) {
-            return factory.withDrafts(call, request.session(), given, drafts -> sealed(request.scope(), drafts));
+            return factory.withDrafts(call, request.scope(), given, drafts -> sealed(request.scope(), drafts));
         }
         return planOf(planned).flatMap(plan -> {
             List<Template> templates = given.stream()
                     .map(it -> it.keyMaterial().isEmpty() ? it : inheriting(it, plan))
                     .toList();
             return factory.withDrafts(
-                    call,
-                    request.session(),
-                    templates,
-                    drafts -> withPublicKeys(call, request, plan, List.of(), drafts));
+                    call, request.scope(), templates, drafts -> withPublicKeys(call, request, plan, List.of(), drafts));
         });
     }
 
@@ -199,7 +196,7 @@ record VersionFactory(
         return draft.material().isEmpty()
                 ? next.apply(List.of(draft))
                 : unwrapped.withPublicKey(
-                        call, request.session(), inherited(plan.publicKey()).build(), draft, next);
+                        call, request.scope(), inherited(plan.publicKey()).build(), draft, next);
     }
 
     /** The size follows from the value, and each version gets an ID of its own. */

@@ -8,6 +8,7 @@ import io.craton.hsm.core.device.DeviceLedger;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.mechanism.Pace;
@@ -42,6 +43,17 @@ public final class Custodians {
 
     public Outcome<KeyCustodian> of(SlotId slot) {
         return of(registry.token(slot).device());
+    }
+
+    public Outcome<KeyCustodian> of(KeyScope scope) {
+        return of(deviceOf(scope));
+    }
+
+    /** What this node knows of the slot may be about an earlier token, until a session has been opened. */
+    public Optional<DeviceBinding> deviceOf(KeyScope scope) {
+        return scope.unattended().isPresent()
+                ? Optional.empty()
+                : registry.token(scope.slot()).device();
     }
 
     public Outcome<KeyCustodian> of(Optional<DeviceBinding> device) {

@@ -7,8 +7,8 @@ import io.craton.hsm.core.Slice;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
-import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.ServedMechanism;
@@ -80,7 +80,7 @@ public final class PolicyGate {
      */
     public <T> Outcome<T> completed(
             Call call,
-            SessionHandle session,
+            KeyScope scope,
             Template template,
             Function<Template, Outcome<T>> rules,
             Function<T, Attributes> key) {
@@ -89,8 +89,8 @@ public final class PolicyGate {
                 || !TokenPolicy.decidesExtractable(template.attributes(), key.apply(made))) {
             return plain;
         }
-        return registry.session(call, session)
-                .flatMap(_ -> policy(call, session.slot()))
+        return registry.require(call, scope)
+                .flatMap(_ -> policy(call, scope.slot()))
                 .flatMap(policy -> {
                     if (!policy.allows(Exemption.EXTRACTABLE_SESSION_KEYS)) {
                         return plain;
@@ -105,8 +105,8 @@ public final class PolicyGate {
 
     /** The same for a single key. */
     public Outcome<Attributes> completed(
-            Call call, SessionHandle session, Template template, Function<Template, Outcome<Attributes>> rules) {
-        return completed(call, session, template, rules, key -> key);
+            Call call, KeyScope scope, Template template, Function<Template, Outcome<Attributes>> rules) {
+        return completed(call, scope, template, rules, key -> key);
     }
 
     /** What the token offers of these mechanisms. Without a majority, it is what every policy allows. */

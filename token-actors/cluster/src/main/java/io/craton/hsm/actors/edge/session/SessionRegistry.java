@@ -8,6 +8,7 @@ import io.craton.hsm.actors.token.TokenClient;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
@@ -185,6 +186,13 @@ public final class SessionRegistry {
                         ? new Event.Listed(residency, slot, call.moves(), it.sessions())
                         : new Event.Unanswered(residency, slot));
         return attached.map(_ -> Outcome.Unit.UNIT);
+    }
+
+    /** Refuses a scope whose session or slot does not exist. */
+    public Outcome<?> require(Call call, KeyScope scope) {
+        return scope.session()
+                .<Outcome<?>>map(handle -> session(call, handle))
+                .orElseGet(() -> isKnownSlot(scope.slot()) ? Outcome.OK : Outcome.refused(Fault.SLOT_ID_INVALID));
     }
 
     /**
