@@ -156,7 +156,7 @@ public final class ClusterHealth {
     }
 
     /** Whether this node's link to {@code node} is broken. */
-    public boolean hasLost(String node) {
+    boolean hasLost(String node) {
         return isBroken(own.node(), node);
     }
 
@@ -240,7 +240,7 @@ public final class ClusterHealth {
     }
 
     /** Whether messages pass between two nodes, according to each of them that this node hears. */
-    private boolean isLinked(String a, String b) {
+    boolean isLinked(String a, String b) {
         return a.equals(b) || ((fresh(a).isPresent() || fresh(b).isPresent()) && hears(a, b) && hears(b, a));
     }
 

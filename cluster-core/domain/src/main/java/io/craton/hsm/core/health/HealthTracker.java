@@ -46,6 +46,12 @@ public final class HealthTracker {
      */
     static final int STEADY_ROUNDS = 20;
 
+    /**
+     * The first messages over a repaired link are those that have waited, so the first reports say that all is well. The
+     * other direction may still be broken.
+     */
+    private static final int RETURN_ROUNDS = 3;
+
     /** For 90 s, a new process loads and compiles its code, and tests its algorithms. */
     static final int WARM_UP_ROUNDS = 360;
 
@@ -77,6 +83,7 @@ public final class HealthTracker {
      * @param report to be sent to the other nodes
      * @param fault why clients should leave this node; empty unless that has been so for a while
      * @param successor a node that should lead in place of this one, because it reaches more nodes
+     * @param lost the nodes whose link to this one is broken, or has only just come back
      * @param fit the nodes that have had no trouble at all in the last second
      */
     public record Verdict(
@@ -84,12 +91,14 @@ public final class HealthTracker {
             ClusterHealth cluster,
             Optional<String> fault,
             Optional<String> successor,
+            Set<String> lost,
             Set<String> fit) {}
 
     private final String self;
     private final Map<String, HealthReport> reports = new HashMap<>();
     private Map<String, Silence> silences = Map.of();
     private Map<Backlog, Integer> waiting = Map.of();
+    private final Map<String, Integer> roundsToReturn = new HashMap<>();
     private Map<String, Integer> fitRounds = Map.of();
     private Map<Link, Integer> linkRounds = Map.of();
     private int ownPatience = MIN_PATIENCE;
@@ -127,7 +136,12 @@ public final class HealthTracker {
         linkPatience = cluster.linkPatience();
         isCutOff = cluster.isCutOff();
         return new Verdict(
-                report, cluster, fault(cluster, seen.leaders()), successor(cluster), fit(cluster, seen.voters()));
+                report,
+                cluster,
+                fault(cluster, seen.leaders()),
+                successor(cluster),
+                lost(cluster, seen.voters()),
+                fit(cluster, seen.voters()));
     }
 
     private void countSilences(Observation seen) {
@@ -238,6 +252,13 @@ public final class HealthTracker {
                 .collect(Collectors.toSet()));
         outreachedRounds = count(outreachedRounds, better.isPresent());
         return better.filter(_ -> outreachedRounds >= cluster.linkPrompt() / 2);
+    }
+
+    private Set<String> lost(ClusterHealth cluster, List<String> voters) {
+        roundsToReturn.replaceAll((node, left) -> cluster.isLinked(self, node) ? left - 1 : left);
+        voters.stream().filter(cluster::hasLost).forEach(node -> roundsToReturn.put(node, RETURN_ROUNDS));
+        roundsToReturn.entrySet().removeIf(it -> it.getValue() == 0 || !voters.contains(it.getKey()));
+        return Set.copyOf(roundsToReturn.keySet());
     }
 
     private Set<String> fit(ClusterHealth cluster, List<String> voters) {

@@ -121,6 +121,25 @@ class HealthTrackerTest {
     }
 
     @Test
+    void doesNotTrustALinkBecauseAnOldReportHasArrivedAfterItsRepair() {
+        run(FOUND);
+        Verdict beforeTheFault = verdict("n1");
+        lostOnActorPort = (from, to) -> from.equals("n1") || to.equals("n1");
+        run(2 * MIN_PATIENCE);
+        lostOnActorPort = (_, to) -> to.equals("n1");
+        verdicts = Map.of("n1", beforeTheFault, "n2", verdict("n2"), "n3", verdict("n3"));
+
+        for (int round = 0; round < FOUND; round++) {
+            run(1);
+            assertThat(verdict("n2").lost()).containsExactly("n1");
+        }
+
+        lostOnActorPort = NOTHING;
+        run(FOUND);
+        assertThat(verdicts.values()).allMatch(verdict -> verdict.lost().isEmpty());
+    }
+
+    @Test
     void findsANodeThatSendsNoReports() {
         run(FOUND);
         lostOnActorPort = (from, _) -> from.equals("n1");

@@ -243,7 +243,7 @@ public final class ClusteredNode implements NodeAssembly.Running, NodeAccess {
                 membership,
                 majority,
                 status::isCutOff,
-                name -> health.verdict().cluster().hasLost(name),
+                name -> health.verdict().lost().contains(name),
                 local,
                 new KmsEndpoint(configuration, foundation, this::isReady),
                 failure::complete);
