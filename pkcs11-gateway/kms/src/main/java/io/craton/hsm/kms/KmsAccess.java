@@ -208,9 +208,16 @@ public final class KmsAccess {
      * @throws Refusal as {@link ResidentSessions#caller}
      */
     public KeyService keys(KmsRequest request, Authenticated application, String token) {
+        return keys(request, application, token, identified(request));
+    }
+
+    private HsmService identified(KmsRequest request) {
+        return RequestIds.of(request).map(it -> it.through(hsm)).orElse(hsm);
+    }
+
+    private KeyService keys(KmsRequest request, Authenticated application, String token, HsmService served) {
         KeyCaller caller = sessions.caller(application.peer(), application.policy(), token, request.deadlineNanos());
         RequestTrace.noteToken(caller.scope().slot());
-        HsmService served = RequestIds.of(request).map(it -> it.through(hsm)).orElse(hsm);
         return new KeyService(served, time, grants, caller);
     }
 
@@ -220,6 +227,11 @@ public final class KmsAccess {
      */
     public KeyService keysOrDefault(KmsRequest request, Authenticated application, String token) {
         return keys(request, application, defaultToken(request, application).orElse(token));
+    }
+
+    /** As {@link #keysOrDefault}, for a request whose repetition is carried out again, whatever its ID. */
+    public KeyService keysIgnoringId(KmsRequest request, Authenticated application, String token) {
+        return keys(request, application, defaultToken(request, application).orElse(token), hsm);
     }
 
     /** The labels of the granted tokens, sorted. This asks the cluster. */

@@ -5,7 +5,6 @@ import io.craton.hsm.core.hsm.ClientRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /** Finds the ID that a client has given its request, and that it sends again with each repetition. */
 public final class RequestIds {
@@ -17,17 +16,9 @@ public final class RequestIds {
     /** The only header that says what a request asks for. Others choose the token, and each token has its own IDs. */
     private static final String OPERATION = "x-amz-target";
 
-    /** Azure's requests that read a certificate first, and then make only the changes that are missing. */
-    private static final Pattern COMPLETES_ITSELF =
-            Pattern.compile("(?i).*/certificates/[^/]+/(create|import|pending)/?");
-
     private RequestIds() {}
 
     static Optional<ClientRequest> of(KmsRequest request) {
-        if (request.query().contains("api-version=")
-                && COMPLETES_ITSELF.matcher(request.path()).matches()) {
-            return Optional.empty();
-        }
         Consumer<FieldDigest> content = digest -> digest.add(request.method())
                 .add(request.path())
                 .add(request.query())

@@ -8,12 +8,14 @@ import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.keys.FaultText;
+import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsAccess;
 import io.craton.hsm.kms.KmsAdapter;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.KmsResponse;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,6 +56,7 @@ public final class KeyVaultAdapter implements KmsAdapter {
     /** By method and pattern. A handler returns a whole response, or the record of its body. */
     private final Map<String, Function<AzureCall, Object>> routes = new HashMap<>();
 
+    private final Set<String> resumable = new HashSet<>();
     private final KmsAccess access;
     private final IdentityRoutes identity;
 
@@ -78,14 +81,14 @@ public final class KeyVaultAdapter implements KmsAdapter {
         add("PUT /secrets/{name}", SecretRoutes::set);
         add("GET /secrets/{name}/{version}", SecretRoutes::get);
         add("PATCH /secrets/{name}/{version}", SecretRoutes::update);
-        add("POST /certificates/{name}/import", CertificateRoutes::importCertificate);
+        addResumable("POST /certificates/{name}/import", CertificateRoutes::importCertificate);
         add("GET /certificates/{name}/{version}", CertificateRoutes::get);
         add("GET /certificates/{name}/policy", CertificateRoutes::policy);
         add("PATCH /certificates/{name}/{version}", CertificateRoutes::update);
         add("PATCH /certificates/{name}/policy", CertificateRoutes::setPolicy);
-        add("POST /certificates/{name}/create", CertificateIssuance::create);
+        addResumable("POST /certificates/{name}/create", CertificateIssuance::create);
         add("GET /certificates/{name}/pending", CertificateIssuance::get);
-        add("DELETE /certificates/{name}/pending", CertificateIssuance::delete);
+        addResumable("DELETE /certificates/{name}/pending", CertificateIssuance::delete);
         add("PATCH /certificates/{name}/pending", KeyVaultAdapter::refuse);
         add("POST /certificates/{name}/pending/merge", CertificateIssuance::merge);
         for (ItemKind kind : List.of(ItemKind.KEY, ItemKind.SECRET, ItemKind.CERTIFICATE)) {
@@ -104,6 +107,12 @@ public final class KeyVaultAdapter implements KmsAdapter {
     private void add(String pattern, Function<AzureCall, Object> handler) {
         routes.put(pattern, handler);
         routes.put(pattern.replace(VERSION, ""), handler);
+    }
+
+    /** For a request that reads first, and makes only the changes that are missing. A repetition completes it. */
+    private void addResumable(String pattern, Function<AzureCall, Object> handler) {
+        add(pattern, handler);
+        resumable.add(pattern);
     }
 
     @Override
@@ -154,10 +163,13 @@ public final class KeyVaultAdapter implements KmsAdapter {
         }
         RequestTrace.noteCall(pattern);
         VaultAddress address = VaultAddress.of(request);
+        KeyService keys = resumable.contains(pattern)
+                ? access.keysIgnoringId(request, application, address.token())
+                : access.keysOrDefault(request, application, address.token());
         return handler.apply(new AzureCall(
                 request,
                 address,
-                access.keysOrDefault(request, application, address.token()).ignoringCase(),
+                keys.ignoringCase(),
                 ItemKind.of(collection(request)),
                 path.size() > 1 ? KmsRequest.decodePath(path.get(1)) : "",
                 pattern.contains(VERSION) ? path.get(2) : ""));
