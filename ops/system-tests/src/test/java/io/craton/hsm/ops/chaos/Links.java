@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.chaos;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -100,11 +101,22 @@ final class Links {
             broken = stillBroken(cluster, broken.keySet(), time);
             if (late.isEmpty() && time.compareTo(LIMIT) > 0) {
                 late = broken.values().stream().flatMap(List::stream).toList();
+                logSockets(cluster, late);
             }
             if (broken.isEmpty() || time.compareTo(GIVE_UP) > 0) {
                 return new Recovery(time, late, broken.isEmpty());
             }
             ChaosCluster.sleep(INTERVAL);
+        }
+    }
+
+    private static void logSockets(ChaosCluster cluster, List<String> late) {
+        for (int node : late.isEmpty() ? List.<Integer>of() : cluster.all()) {
+            cluster.logs()
+                    .append(
+                            "sockets.log",
+                            Instant.now() + " n" + node + "\n"
+                                    + cluster.network().sockets(node));
         }
     }
 
