@@ -39,18 +39,18 @@ class OperatorChangeCostTest {
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             # operation      | body                                           | messages
-            KEY_GENERATE     | {'type':'aes','label':'$-new'}                 | 9
-            KEY_GENERATE     | {'type':'ec','label':'$-new'}                  | 9
-            KEY_IMPORT       | {'secret':true,'label':'$-new','file':'AAAA'}  | 9
-            KEY_ROTATE       | {}                                             | 9
-            KEY_ROTATION_SET | {'every':'30d'}                                | 9
-            KEY_RENAME       | {'label':'$-new'}                              | 9
-            KEY_TAG          | {'set':'a=b'}                                  | 9
-            KEY_LIMIT_SET    | {'operation':'encrypt','total':9}              | 9
-            KEY_DISABLE      | {'reason':'test'}                              | 9
-            KEY_COMPROMISE   | {'reason':'test'}                              | 9
-            KEY_DELETION_SET | {'after':'30d'}                                | 9
-            KEY_DESTROY      | {}                                             | 9
+            KEY_GENERATE     | {'type':'aes','label':'$-new'}                 | 2
+            KEY_GENERATE     | {'type':'ec','label':'$-new'}                  | 2
+            KEY_IMPORT       | {'secret':true,'label':'$-new','file':'AAAA'}  | 2
+            KEY_ROTATE       | {}                                             | 5
+            KEY_ROTATION_SET | {'every':'30d'}                                | 4
+            KEY_RENAME       | {'label':'$-new'}                              | 3
+            KEY_TAG          | {'set':'a=b'}                                  | 3
+            KEY_LIMIT_SET    | {'operation':'encrypt','total':9}              | 5
+            KEY_DISABLE      | {'reason':'test'}                              | 4
+            KEY_COMPROMISE   | {'reason':'test'}                              | 4
+            KEY_DELETION_SET | {'after':'30d'}                                | 3
+            KEY_DESTROY      | {}                                             | 3
             """)
     void keepsItsCost(AdminOperation operation, String body, int messages) {
         String name = newKey();

@@ -135,7 +135,7 @@ final class IndicatingHsm extends ForwardingHsm {
 
     /** A node that follows a schedule has no session that knows the token. */
     private boolean isSoftware(Call call, HsmRequest<?> request) {
-        if (!(request instanceof KeyRequest<?> it) || it.scope().session().isPresent()) {
+        if (!(request instanceof KeyRequest<?> it) || it.scope().canBeUser()) {
             return true;
         }
         Outcome<TokenView> view = next.ask(

@@ -43,7 +43,7 @@ final class RenameResource {
         SortedSet<String> gaining = new TreeSet<>();
         SortedSet<String> losing = new TreeSet<>();
         for (Key.Version version : key.versions()) {
-            Attributes before = call.keys().object(version.handle()).attributes();
+            Attributes before = call.keys().details(version).attributes();
             Attributes after = VersionLabels.renamed(before, key.name(), name);
             gaining.addAll(call.keys().grants().losing(call.keys().slot(), after, before));
             losing.addAll(call.keys().grants().losing(call.keys().slot(), before, after));
