@@ -64,10 +64,12 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -255,7 +257,14 @@ class AuditedHsmTest {
     }
 
     private HsmRequest<?> request(Class<?> type) throws ReflectiveOperationException {
-        Constructor<?> constructor = type.getConstructors()[0];
+        // Reflection has no order. The shorter forms of a request fill in its options.
+        Class<?>[] components = Stream.of(type.getRecordComponents())
+                .map(RecordComponent::getType)
+                .toArray(Class<?>[]::new);
+        Constructor<?> constructor = Stream.of(type.getConstructors())
+                .filter(it -> !Arrays.equals(it.getParameterTypes(), components))
+                .min(Comparator.comparing(Constructor::toString))
+                .orElse(type.getConstructor(components));
         Object[] arguments = arguments(constructor);
         if (type == KeyRequest.Unwrap.class) {
             // Its predecessor is the only option that is not a Boolean.
