@@ -32,6 +32,8 @@ final class TcpSocket {
         static final Option KEEP_IDLE_SECONDS = new Option(IPPROTO_TCP, 4);
         static final Option KEEP_INTERVAL_SECONDS = new Option(IPPROTO_TCP, 5);
         static final Option USER_TIMEOUT_MILLIS = new Option(IPPROTO_TCP, 18);
+        /** Since Linux 6.15. */
+        static final Option MAX_BACK_OFF_MILLIS = new Option(IPPROTO_TCP, 44);
     }
 
     private static final int AF_INET = 2;

@@ -1,5 +1,7 @@
 package io.craton.hsm.ops.node;
 
+import static org.assertj.core.api.Assumptions.assumeThat;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -77,6 +79,23 @@ class PeerTimeoutsTest {
             idle.getOutputStream().write(3);
             assertThat(idleEnd.getInputStream().read()).isEqualTo(3);
             assertThat(served.getInputStream().read()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void limitsTheBackOffOfConnectionsThatTheirOwnerMayClose() throws IOException {
+        try (Arena arena = Arena.ofConfined();
+                Socket _ = connect(node);
+                Socket _ = node.accept()) {
+            List<TcpSocket> ends = TcpSocket.withPorts(Set.of(node.getLocalPort()), arena);
+            assertThat(ends).hasSize(2);
+            assumeThat(ends.getFirst().get(Option.MAX_BACK_OFF_MILLIS))
+                    .as("needs Linux 6.15")
+                    .isPositive();
+
+            for (TcpSocket end : ends) {
+                await().atMost(PATIENCE).pollInSameThread().until(() -> end.get(Option.MAX_BACK_OFF_MILLIS) == 1_000);
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package io.craton.hsm.actors.health;
 
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.HashMap;
 import io.craton.hsm.actors.message.ClusterMessage;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.WatchedMailbox;
@@ -32,13 +34,27 @@ public final class HealthExchange {
     /** Larger than a jumbo frame. */
     private static final Octets PADDING = Octets.wrap(new byte[10_000]);
 
-    /** A report, with bytes that have no meaning. */
-    public record Envelope(HealthReport report, Octets padding) implements ClusterMessage {}
+    /**
+     * @param run differs between the starts of the sender
+     * @param number counts the reports of this run
+     * @param padding has no meaning
+     */
+    public record Envelope(HealthReport report, long run, long number, Octets padding) implements ClusterMessage {
+
+        /** A connection that was replaced during a fault can still deliver its reports after the repair. */
+        boolean isOutdatedBy(Envelope other) {
+            return run == other.run && number <= other.number;
+        }
+    }
 
     private final NodeSystem system;
     private final Function<String, ActorRef<Envelope>> others;
     private final Map<String, HealthReport> received = new ConcurrentHashMap<>();
     private final AtomicLong sent = new AtomicLong();
+    private final long run = ThreadLocalRandom.current().nextLong();
+
+    /** For each node. Only the actor uses it. */
+    private final Map<String, Envelope> latest = new HashMap<>();
 
     private HealthExchange(NodeSystem system) {
         this.system = system;
@@ -49,23 +65,27 @@ public final class HealthExchange {
     public static HealthExchange start(NodeSystem system) {
         HealthExchange exchange = new HealthExchange(system);
         var _ = system.spawn(ACTOR_NAME, Behaviors.receiveMessage((Envelope it) -> {
-            exchange.receive(it.report());
+            exchange.receive(it);
             return Behaviors.same();
         }));
         return exchange;
     }
 
-    private void receive(HealthReport report) {
-        if (peers().contains(report.node())) {
-            received.put(report.node(), report);
+    void receive(Envelope envelope) {
+        String node = envelope.report().node();
+        Envelope before = latest.get(node);
+        if (peers().contains(node) && (before == null || !envelope.isOutdatedBy(before))) {
+            latest.put(node, envelope);
+            received.put(node, envelope.report());
         }
     }
 
     public void send(HealthReport report) {
-        boolean isPadded = sent.incrementAndGet() % PADDED_EVERY == 0 || report.hasNewProblem();
+        long number = sent.incrementAndGet();
+        boolean isPadded = number % PADDED_EVERY == 0 || report.hasNewProblem();
         for (String node : peers()) {
             Octets padding = isPadded || report.mayLoseLargePackets(node) ? PADDING : Octets.EMPTY;
-            others.apply(node).tell(new Envelope(report, padding));
+            others.apply(node).tell(new Envelope(report, run, number, padding));
         }
     }
 
