@@ -8,7 +8,6 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeyClock;
-import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.repeat.ClientChange;
 import io.craton.hsm.core.secret.WrappedSecret;
@@ -191,25 +190,19 @@ public sealed interface TokenCommand {
      * Creates token objects, and records which keys they are parts of.
      *
      * @param grants of the creator, as in {@link Requester}; they decide which existing keys the objects may join
-     * @param creation present if the objects are a new key, whose label and ID must be free
      */
     record CreateObjects(
-            Cause cause,
-            SessionHandle session,
-            List<NewObject> objects,
-            UserAndTime by,
-            List<String> grants,
-            Optional<KeyCreation> creation)
+            Cause cause, SessionHandle session, List<NewObject> objects, UserAndTime by, List<String> grants)
             implements Requested {
-        /** A creation that may repeat names, and that joins only the keys of the same creator. */
+        /** A creation that joins only the keys of the same creator. */
         public CreateObjects(Cause cause, SessionHandle session, List<NewObject> objects, UserAndTime by) {
-            this(cause, session, objects, by, List.of(), Optional.empty());
+            this(cause, session, objects, by, List.of());
         }
 
         /** The command with its objects in another sealed form. */
         public CreateObjects resealed(UnaryOperator<NewObject> reseal) {
             return new CreateObjects(
-                    cause, session, objects.stream().map(reseal).toList(), by, grants, creation);
+                    cause, session, objects.stream().map(reseal).toList(), by, grants);
         }
     }
 

@@ -389,7 +389,7 @@ public final class TokenMachine {
         PartDecisions.Creator creator = new PartDecisions.Creator(it.by(), it.grants(), Optional.of(it.cause()));
         return mayWrite(keys.state(), it.application(), it.session(), anyPrivate)
                 .map(Decision::<TokenEvent>refused)
-                .orElseGet(() -> PartDecisions.create(keys, creator, it.objects(), it.creation()));
+                .orElseGet(() -> PartDecisions.create(keys, creator, it.objects(), Optional.empty()));
     }
 
     private static Decision<TokenEvent> changeObject(TokenKeys keys, TokenCommand.ChangeObject it) {

@@ -938,13 +938,10 @@ final class KeyDecisionsTest {
     }
 
     private Object creation(Attributes object) {
-        return done(new TokenCommand.CreateObjects(
-                token.next(APP),
-                SESSION,
-                sealed(object),
-                new UserAndTime(user, DAY),
-                grants,
-                needsFreeName ? Optional.of(KeyCreation.DEFAULT) : Optional.empty()));
+        return needsFreeName
+                ? done(new KeyCommand.Create(inSession(), sealed(object), KeyCreation.DEFAULT))
+                : done(new TokenCommand.CreateObjects(
+                        token.next(APP), SESSION, sealed(object), new UserAndTime(user, DAY), grants));
     }
 
     private ObjectHandle create(Attributes object) {

@@ -155,7 +155,7 @@ public final class ObjectPlacement {
         return sessions.ask(
                 call,
                 session.slot(),
-                new TokenCommand.CreateObjects(sessions.cause(call), session, objects, by, grants, Optional.empty()));
+                new TokenCommand.CreateObjects(sessions.cause(call), session, objects, by, grants));
     }
 
     /**
