@@ -120,9 +120,8 @@ public final class RequestLogin implements AutoCloseable {
         if (credential != TokenCredential.WithoutPin.ROLE || opened().isPresent()) {
             return Optional.empty();
         }
-        TokenDescription token = Optional.ofNullable(tokens.get(slot))
-                .orElseGet(
-                        () -> noteToken(Refusal.valueOf(node.serving().admin().token(slot, api.deadlineNanos()))));
+        TokenDescription token =
+                Optional.ofNullable(tokens.get(slot)).orElseGet(() -> noteToken(describe(node, api, slot)));
         return Optional.of(token.view())
                 .filter(it -> token.isUnattended() && it.device().isEmpty());
     }
@@ -149,12 +148,31 @@ public final class RequestLogin implements AutoCloseable {
     }
 
     private synchronized OperatorSession loggedIn(NodeAccess node, ApiCall<?> api, SlotId slot) {
-        OperatorSession open = opened().orElseGet(() -> OperatorSession.open(node, api, slot, it -> logIn(it, api)));
+        OperatorSession open = opened().orElseGet(() -> OperatorSession.open(node, api, slot, it -> {
+            requireNotedToken(node, api, slot);
+            logIn(it, api);
+        }));
         session = open;
         if (!open.handle().slot().equals(slot)) {
             throw new IllegalStateException("a request logs in to one token only");
         }
         return open;
+    }
+
+    /** A session ends with its token. Before it was opened, another token may have taken the slot. */
+    private void requireNotedToken(NodeAccess node, ApiCall<?> api, SlotId slot) {
+        TokenDescription noted = tokens.get(slot);
+        if (noted != null
+                && !describe(node, api, slot)
+                        .view()
+                        .serial()
+                        .equals(noted.view().serial())) {
+            throw Refusal.of(Fault.SESSION_HANDLE_INVALID);
+        }
+    }
+
+    private static TokenDescription describe(NodeAccess node, ApiCall<?> api, SlotId slot) {
+        return Refusal.valueOf(node.serving().admin().token(slot, api.deadlineNanos()));
     }
 
     /** For work that needs no login. With a PIN it logs in, which makes the names of private keys readable. */
