@@ -70,7 +70,8 @@ final class PeerTimeouts implements AutoCloseable {
             socket.set(Option.KEEP_IDLE_SECONDS, PROBE_SECONDS);
             socket.set(Option.KEEP_INTERVAL_SECONDS, PROBE_SECONDS);
             socket.set(Option.KEEP_ALIVE, 1);
-            // Once its owner has closed it, only the kernel can reach the connection. The peer may still wait for its data.
+            // Once its owner has closed it, only the kernel can reach the connection. The peer may still wait for its
+            // data.
             socket.set(Option.MAX_BACK_OFF_MILLIS, (int) TOO_LONG_A_PAUSE.toMillis());
         }
     }

@@ -1,9 +1,8 @@
 package io.craton.hsm.ops.node;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.ops.node.TcpSocket.Option;
@@ -14,6 +13,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.AfterEach;

@@ -1,17 +1,17 @@
 package io.craton.hsm.actors.health;
 
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.HashMap;
 import io.craton.hsm.actors.message.ClusterMessage;
 import io.craton.hsm.actors.system.NodeSystem;
 import io.craton.hsm.actors.system.WatchedMailbox;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.health.Backlog;
 import io.craton.hsm.core.health.HealthReport;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
