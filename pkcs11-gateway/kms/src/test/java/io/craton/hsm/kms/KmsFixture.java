@@ -65,6 +65,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -84,7 +85,7 @@ public class KmsFixture {
 
     public static final KmsNode NODE = new KmsNode("test", "n1", "1.0.0", () -> true);
 
-    private static final ScopedValue<List<String>> REQUESTS = ScopedValue.newInstance();
+    private static final ScopedValue<Consumer<String>> REQUESTS = ScopedValue.newInstance();
 
     private static final AuditTrail NO_LOG = new AuditTrail() {
         @Override
@@ -154,7 +155,7 @@ public class KmsFixture {
             @Override
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
                 if (REQUESTS.isBound()) {
-                    REQUESTS.get().add(request.getClass().getSimpleName());
+                    REQUESTS.get().accept(request.getClass().getSimpleName());
                 }
                 return next.ask(call, request);
             }
@@ -162,7 +163,7 @@ public class KmsFixture {
             @Override
             public <R> Outcome<R> computeSlowly(Call call, Supplier<R> computation) {
                 if (REQUESTS.isBound()) {
-                    REQUESTS.get().add("computeSlowly");
+                    REQUESTS.get().accept("computeSlowly");
                 }
                 return next.computeSlowly(call, computation);
             }
@@ -236,8 +237,13 @@ public class KmsFixture {
     /** The types of the requests that the adapters send to tokens during the work. */
     public List<String> requestsOf(Runnable work) {
         List<String> types = new ArrayList<>();
-        ScopedValue.where(REQUESTS, types).run(work);
+        beforeEachRequest(types::add, work);
         return types;
+    }
+
+    /** Passes on the type of each request of the work, just before it is sent. */
+    public void beforeEachRequest(Consumer<String> observer, Runnable work) {
+        ScopedValue.where(REQUESTS, observer).run(work);
     }
 
     /** Repeats the work until it sends just these requests. Nothing is cached while the node has no lease. */

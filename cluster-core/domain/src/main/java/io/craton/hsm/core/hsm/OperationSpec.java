@@ -13,15 +13,9 @@ import java.util.Optional;
  *
  * @param key {@link #NO_KEY} for a digest
  * @param login present if the user entered the PIN for this use
- * @param wrapsData whether an encryption or decryption is that of a key which the caller holds. Among the {@linkplain
- *     io.craton.hsm.core.lifecycle.VersionConstraints#permitted permitted operations}, it then needs wrapping or unwrapping.
  */
 public record OperationSpec(
-        Mechanism mechanism,
-        MechanismParameters parameters,
-        ObjectHandle key,
-        Optional<Login> login,
-        boolean wrapsData) {
+        Mechanism mechanism, MechanismParameters parameters, ObjectHandle key, Optional<Login> login, Intent intent) {
     /** The handle that stands for no key. */
     public static final ObjectHandle NO_KEY = new ObjectHandle(0);
 
@@ -33,18 +27,34 @@ public record OperationSpec(
      */
     public record Login(long use, Octets parameters) {}
 
+    /** What the data of an operation is, as far as the rules of its key depend on that. */
+    public enum Intent {
+        PLAIN,
+        /**
+         * A key that the caller holds. Among the {@linkplain io.craton.hsm.core.lifecycle.VersionConstraints#permitted
+         * permitted operations}, encrypting it needs wrapping, and decrypting it unwrapping.
+         */
+        WRAPS_DATA,
+        /**
+         * The key's own certificate or certificate request, which the node has written. A key that awaits its activation
+         * may sign that (SP 800-57 part 1, section 7.1).
+         */
+        PROVES_POSSESSION
+    }
+
     public OperationSpec(Mechanism mechanism, MechanismParameters parameters, ObjectHandle key) {
         this(mechanism, parameters, key, Optional.empty());
     }
 
     public OperationSpec(Mechanism mechanism, MechanismParameters parameters, ObjectHandle key, Optional<Login> login) {
-        this(mechanism, parameters, key, login, false);
+        this(mechanism, parameters, key, login, Intent.PLAIN);
     }
 
     /** The operation that the constraints of the key must permit. */
     public Operation constrainedAs(Operation operation) {
         boolean isKeyWrap = mechanism.algorithm() == Algorithm.AES_KW || mechanism.algorithm() == Algorithm.AES_KWP;
-        if (!(wrapsData || isKeyWrap) || (operation != Operation.ENCRYPT && operation != Operation.DECRYPT)) {
+        if (!(intent == Intent.WRAPS_DATA || isKeyWrap)
+                || (operation != Operation.ENCRYPT && operation != Operation.DECRYPT)) {
             return operation;
         }
         return operation == Operation.ENCRYPT ? Operation.WRAP : Operation.UNWRAP;

@@ -49,6 +49,9 @@ public record VersionDetails(Key.Version version) {
      * one. A deleted key shows what it will be after its recovery.
      */
     public boolean isEnabled() {
+        if (isHeldForCertificate()) {
+            return false;
+        }
         if (!version.holds().isEmpty()) {
             return version.holds().equals(List.of(KeyHold.DELETION));
         }
@@ -56,6 +59,13 @@ public record VersionDetails(Key.Version version) {
         return version.parts().stream()
                 .filter(it -> it.isKey() || it.handle().equals(version.handle()))
                 .noneMatch(it -> KeyValidity.of(it.attributes()).isDisabled());
+    }
+
+    /** Whether it was created as the disabled key of a certificate, and still has to sign that or its request. */
+    public boolean isHeldForCertificate() {
+        return version.main().isKey()
+                && !contentType().isEmpty()
+                && version.status().validity().awaitsActivation();
     }
 
     /** The start of what both the constraints and the dates of the state allow. */

@@ -60,6 +60,16 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis, V
         return recorded == KeyState.DISABLED;
     }
 
+    /** Whether the key has no start date, and starts only when someone activates it. */
+    public boolean awaitsActivation() {
+        return startMillis == KeyDates.NEVER;
+    }
+
+    /** What applies to the signature of the key's own certificate or certificate request. */
+    public KeyValidity forProofOfPossession() {
+        return awaitsActivation() ? new KeyValidity(recorded, Long.MIN_VALUE, endMillis, constraints) : this;
+    }
+
     public boolean dependsOnTime() {
         return startMillis != Long.MIN_VALUE || endMillis != Long.MAX_VALUE || constraints.dependsOnTime();
     }

@@ -8,6 +8,8 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.certificate.CertificateText;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
@@ -26,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates certificates, and merges those that a CA has issued. Only a stored key can sign, so a new key or version is a
- * change of its own. It waits as for a CA until a second change gives it the certificate and the rest of the request.
+ * change of its own. It waits as for a CA until a second change gives it the certificate. A key that is to be disabled
+ * can sign nothing else meanwhile.
  */
 final class CertificateIssuance {
     /** A creation has the policy, and a merge the certificates. */
@@ -68,7 +71,9 @@ final class CertificateIssuance {
                     latest.get(),
                     Stream.concat(opening, change.enabling().stream()).toList());
         }
-        PendingCertificate generated = generate(new NewVersion(call, spec, change.withoutAttributes()), policy, latest);
+        Attributes held = change.disables() ? PendingCertificate.HELD : Attributes.NONE;
+        PendingCertificate generated =
+                generate(new NewVersion(call, spec, change.withoutAttributes()), policy, held, latest);
         try {
             return issue(call, policy, generated, change.disables() ? change.enabling() : List.of());
         } catch (Refusal refusal) {
@@ -82,13 +87,18 @@ final class CertificateIssuance {
     }
 
     private static PendingCertificate generate(
-            NewVersion version, CertificatePolicy policy, Optional<PendingCertificate> latest) {
+            NewVersion version, CertificatePolicy policy, Attributes held, Optional<PendingCertificate> latest) {
         KeyService keys = version.call().keys();
         KeySpec spec = version.spec();
         VersionOptions next = version.options().staging(Staging.PENDING);
-        Key key = latest.map(it -> keys.rotation()
-                        .rotate(it.target().provided(version.fits()), next.with(next.edits(), spec.parameters())))
-                .orElseGet(() -> keys.generate(version.call().name(), spec, policy.exposing(version.properties())));
+        VersionOptions sized = next.with(next.edits(), spec.parameters());
+        Key key = latest.map(it -> keys.rotation().rotate(it.target().provided(version.fits()), sized, held, held))
+                .orElseGet(() -> keys.generate(
+                        version.call().name(),
+                        spec,
+                        policy.exposing(version.properties())
+                                .withPart(ObjectClass.PRIVATE_KEY, held)
+                                .withPart(ObjectClass.PUBLIC_KEY, held)));
         return PendingCertificate.changed(keys, key);
     }
 
@@ -99,8 +109,7 @@ final class CertificateIssuance {
         if (policy.issuedBy().is(Issuer.SELF)) {
             version.selfSign(policy.profile(), changes);
         } else {
-            request = version.request(policy.profile());
-            version.change(changes);
+            request = version.awaitAuthority(policy.profile(), changes);
         }
         // Azure always answers so, and the SDK for Python fetches the certificate only after it has polled.
         return describe(call, version.key(), policy, request, true);

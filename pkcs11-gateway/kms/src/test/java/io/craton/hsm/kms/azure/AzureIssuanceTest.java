@@ -1,12 +1,15 @@
 package io.craton.hsm.kms.azure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.craton.hsm.actors.edge.InMemoryNode;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AzureNote;
 import io.craton.hsm.core.object.KeyTags;
@@ -14,6 +17,7 @@ import io.craton.hsm.core.tls.PemFiles;
 import io.craton.hsm.core.tls.TestAuthority;
 import io.craton.hsm.core.x509.CertificateWriter;
 import io.craton.hsm.core.x509.Extensions;
+import io.craton.hsm.keys.certificate.CertificateSigner;
 import io.craton.hsm.keys.certificate.CertificateText;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.kms.KmsFixture;
@@ -37,6 +41,8 @@ import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Creates certificates through the Key Vault API. OpenSSL is the CA, and the JDK reads the results. */
 class AzureIssuanceTest {
@@ -90,10 +96,11 @@ class AzureIssuanceTest {
     @Test
     void signsACertificateAsItsPolicySays() throws Exception {
         Reply created = create(SELF + """
-                ,'key_props':{'kty':'RSA-HSM','exportable':true},'secret_props':{'contentType':'application/x-pem-file'},
-                'x509_props':{'sans':{'dns_names':['example.com'],'upns':['me@example.com']},'validity_months':24,
-                    'ekus':['1.3.6.1.5.5.7.3.3'],'key_usage':['digitalSignature','decipherOnly']},
-                'lifetime_actions':[{'trigger':{'days_before_expiry':90},'action':{'action_type':'AutoRenew'}}]""");
+            ,'key_props':{'kty':'RSA-HSM','exportable':true},'secret_props':{'contentType':'application/x-pem-file'},
+            'x509_props':{'sans':{'dns_names':['example.com'],'upns':['me@example.com']},'validity_months':24,
+                'ekus':['1.3.6.1.5.5.7.3.3'],'key_usage':['digitalSignature','decipherOnly']},
+            'lifetime_actions':[{'trigger':{'days_before_expiry':90},'action':{'action_type':'AutoRenew'}}]\
+            """);
 
         assertThat(created.response().status()).isEqualTo(202);
         assertThat(created.text("/status")).isEqualTo("inProgress");
@@ -172,6 +179,92 @@ class AzureIssuanceTest {
         assertThat(current()).isEqualTo(third);
         assertThat(client.send("GET " + PENDING).text("/status")).isEqualTo("completed");
         assertThat(stored().versions()).hasSize(2);
+    }
+
+    private Reply createDisabled(String issuer) {
+        return client.send(
+                "POST /certificates/www/create", "{'attributes':{'enabled':false},'policy':{" + NAMED + issuer + "}}");
+    }
+
+    /** Ends the request before it sends this to the token, without a chance to clean up. */
+    private void dieBefore(String request, Runnable work) {
+        class Death extends Error {}
+        assertThatExceptionOfType(Death.class)
+                .isThrownBy(() -> fixture.beforeEachRequest(
+                        type -> {
+                            if (type.equals(request)) {
+                                throw new Death();
+                            }
+                        },
+                        work));
+    }
+
+    private String latestKey() {
+        return "/keys/www/"
+                + client.list("/keys/www/versions").stream()
+                        .max(String::compareTo)
+                        .orElseThrow();
+    }
+
+    private Reply sign() {
+        return client.use(latestKey(), "sign", "ES256", new byte[32]);
+    }
+
+    private void assertUnusable() {
+        sign().isError(403, "Forbidden");
+        assertThat(stored().versions().getLast().state()).isIn(KeyState.PRE_ACTIVE, KeyState.DISABLED);
+        assertThat(client.send("GET " + latestKey().replace("/keys/", "/certificates/"))
+                        .text("/attributes/enabled"))
+                .isEqualTo("false");
+    }
+
+    private void enable() {
+        client.send("PATCH /certificates/www", "{'attributes':{'enabled':true}}")
+                .id();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Sign", "ReplaceCertificates"})
+    void neverLetsTheKeyOfADisabledCertificateSignAnythingElse(String step) throws Exception {
+        for (int version = 1; version <= 2; version++) {
+            dieBefore(step, () -> createDisabled(SELF));
+            assertThat(stored().versions()).hasSize(version);
+            assertUnusable();
+            assertThatExceptionOfType(Refusal.class)
+                    .isThrownBy(() -> new CertificateSigner(
+                                    fixture.keys(),
+                                    stored().selecting(stored().versions().getLast()),
+                                    "")
+                            .request())
+                    .withMessageContaining("Only an active key can sign");
+
+            createDisabled(SELF).id();
+            assertThat(stored().current().number()).isEqualTo(version);
+            current().verify(current().getPublicKey());
+            assertUnusable();
+
+            enable();
+            sign().bytes("/value");
+        }
+        create(NAMED + SELF).id();
+        assertThat(stored().current().number()).isEqualTo(3);
+        sign().bytes("/value");
+    }
+
+    @Test
+    void keepsACertificateDisabledThatIsMergedAfterAnInterruptedRequest() throws Exception {
+        merge(issued(createDisabled(UNKNOWN))).id();
+        assertUnusable();
+        enable();
+
+        dieBefore("Change", () -> createDisabled(UNKNOWN));
+        assertUnusable();
+        merge(issued(client.send("GET " + PENDING))).id();
+
+        assertThat(stored().current().number()).isEqualTo(2);
+        assertUnusable();
+        enable();
+        sign().bytes("/value");
     }
 
     @Test

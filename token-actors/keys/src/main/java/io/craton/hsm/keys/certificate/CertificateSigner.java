@@ -6,6 +6,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.OperationSpec;
+import io.craton.hsm.core.hsm.OperationSpec.Intent;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.security.auth.x500.X500Principal;
 
@@ -40,6 +42,7 @@ public final class CertificateSigner {
     private final TokenObject key;
     private final SignatureScheme scheme;
     private final CertificateText.Requested requested;
+    private final Intent intent;
 
     /**
      * Checks the key and the names.
@@ -52,6 +55,7 @@ public final class CertificateSigner {
                 keys,
                 key,
                 what,
+                Intent.PLAIN,
                 () -> new CertificateText.Requested(
                         CertificateText.subject(subject), CertificateText.alternatives(alternativeNames)));
     }
@@ -62,14 +66,16 @@ public final class CertificateSigner {
      * @param template in PEM; empty for a request without them
      */
     public CertificateSigner(KeyService keys, Key key, String template) {
-        this(keys, key, "certificate request", () -> CertificateText.requested(template));
+        this(keys, key, "certificate request", Intent.PLAIN, () -> CertificateText.requested(template));
     }
 
-    public CertificateSigner(KeyService keys, Key key, CertificateProfile profile) {
-        this(keys, key, "certificate", profile::requested);
+    public CertificateSigner(KeyService keys, Key key, CertificateProfile profile, Intent intent) {
+        this(keys, key, "certificate", intent, profile::requested);
     }
 
-    private CertificateSigner(KeyService keys, Key key, String what, Supplier<CertificateText.Requested> requested) {
+    private CertificateSigner(
+            KeyService keys, Key key, String what, Intent intent, Supplier<CertificateText.Requested> requested) {
+        this.intent = intent;
         this.keys = keys;
         this.version = key.selectedVersion();
         this.key = keys.object(key.selected());
@@ -157,13 +163,14 @@ public final class CertificateSigner {
     }
 
     private byte[] sign(byte[] toBeSigned) {
-        if (version.state() != KeyState.ACTIVE) {
+        if (version.state() != KeyState.ACTIVE && intent == Intent.PLAIN) {
             throw new Refusal(
                     ProblemKind.REFUSED,
                     KeyWording.capitalized(KeyWording.of(version)) + " is "
                             + version.state().word() + ". Only an active key can sign.");
         }
-        OperationSpec use = new OperationSpec(scheme.mechanism(), scheme.parameters(), key.handle());
+        OperationSpec use =
+                new OperationSpec(scheme.mechanism(), scheme.parameters(), key.handle(), Optional.empty(), intent);
         return scheme.signed(
                 toBeSigned, keys.token().inSession(session -> new HsmRequest.Sign(session, use, Slice.of(toBeSigned))));
     }

@@ -7,6 +7,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.OperationSpec.Intent;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
@@ -16,6 +17,9 @@ import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.VersionDetails;
+import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -33,6 +37,7 @@ import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.token.TokenRefusals;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +48,11 @@ import java.util.stream.Stream;
  * @param key with its latest version selected
  */
 public record PendingCertificate(KeyService keys, Key key, VersionDetails latest) {
+    /** With these, both parts of a new version can do nothing but sign their certificate until it is disabled. */
+    public static final Attributes HELD = Attributes.builder()
+            .put(AttributeType.VENDOR_START_TIME, KeyDates.NEVER)
+            .build();
+
     public static PendingCertificate of(KeyService keys, Key key) {
         Key.Version latest = key.versions().getLast();
         return new PendingCertificate(keys, key.selecting(latest), keys.details(latest));
@@ -147,13 +157,18 @@ public record PendingCertificate(KeyService keys, Key key, VersionDetails latest
 
     /** In DER. It is not stored, so it is signed again. Empty if the caller cannot sign with the version. */
     public Optional<byte[]> request(CertificateProfile profile) {
-        return latest.isEnabled() && keys.permits(Right.SIGN, key)
-                ? Optional.of(new CertificateSigner(keys, key, profile).encodedRequest())
+        return (latest.isEnabled() || latest.isHeldForCertificate()) && keys.permits(Right.SIGN, key)
+                ? Optional.of(signer(profile).encodedRequest())
                 : Optional.empty();
     }
 
+    private CertificateSigner signer(CertificateProfile profile) {
+        return new CertificateSigner(
+                keys, key, profile, latest.isHeldForCertificate() ? Intent.PROVES_POSSESSION : Intent.PLAIN);
+    }
+
     /** Sends nothing if there are no changes. */
-    public void change(List<KeyChange> changes) {
+    private void change(List<KeyChange> changes) {
         if (!changes.isEmpty()) {
             keys.change(liveTarget(), new KeyChange.All(changes));
         }
@@ -161,9 +176,16 @@ public record PendingCertificate(KeyService keys, Key key, VersionDetails latest
 
     /** @param then changes of the version that are made together with its certificate */
     public void selfSign(CertificateProfile profile, List<KeyChange> then) {
-        ParsedCertificate certificate = new CertificateSigner(keys, key, profile)
-                .selfSigned(profile.lifetime(keys.time().instant()), false, false);
+        ParsedCertificate certificate =
+                signer(profile).selfSigned(profile.lifetime(keys.time().instant()), false, false);
         store(certificate, List.of(), liveTarget(), completing(then));
+    }
+
+    /** Returns the request, unless the caller cannot sign it. */
+    public Optional<byte[]> awaitAuthority(CertificateProfile profile, List<KeyChange> then) {
+        Optional<byte[]> request = request(profile);
+        change(Stream.concat(releasing(), then.stream()).toList());
+        return request;
     }
 
     /**
@@ -180,7 +202,10 @@ public record PendingCertificate(KeyService keys, Key key, VersionDetails latest
             throw Refusal.malformed(
                     "A chain can be given in at most " + CertifiedKey.MAX_CERTIFICATES + " certificates.");
         }
-        return certify(CertifiedKey.chainOf(keys, publicKey(), given), liveTarget(), completing(List.of(update)));
+        List<KeyChange> then = latest.isHeldForCertificate()
+                ? List.of(new KeyChange.SetHold(KeyHold.VERSION, true), update)
+                : List.of(update);
+        return certify(CertifiedKey.chainOf(keys, publicKey(), given), liveTarget(), completing(then));
     }
 
     Octets publicKey() {
@@ -206,10 +231,16 @@ public record PendingCertificate(KeyService keys, Key key, VersionDetails latest
     }
 
     private List<KeyChange> completing(List<KeyChange> then) {
-        return isStaged()
-                ? Stream.concat(Stream.of(keys.rotation().promotion()), then.stream())
-                        .toList()
-                : then;
+        Stream<KeyChange> promotion = isStaged() ? Stream.of(keys.rotation().promotion()) : Stream.empty();
+        return Stream.of(releasing(), promotion, then.stream())
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private Stream<KeyChange> releasing() {
+        return latest.isHeldForCertificate()
+                ? Stream.of(new KeyChange.SetState(KeyState.ACTIVE, "has signed for its certificate", 0))
+                : Stream.empty();
     }
 
     /** Destroys a staged version that waits. A first version stays until its key is deleted. */

@@ -163,8 +163,9 @@ public final class VersionOperation {
     }
 
     public <R> R ask(MechanismParameters parameters, BiFunction<SessionHandle, OperationSpec, HsmRequest<R>> request) {
+        OperationSpec.Intent intent = wrapsData ? OperationSpec.Intent.WRAPS_DATA : OperationSpec.Intent.PLAIN;
         OperationSpec use = new OperationSpec(
-                scheme.mechanism(), subkey.parameters(parameters, context), part(), Optional.empty(), wrapsData);
+                scheme.mechanism(), subkey.parameters(parameters, context), part(), Optional.empty(), intent);
         return token.inSession(session -> request.apply(session, use), this::explained);
     }
 
@@ -229,7 +230,8 @@ public final class VersionOperation {
                             + (subkey == SubkeyUse.NONE
                                     ? " cannot " + KeyWording.word(operation) + " with " + scheme.mechanism()
                                             + ": its device or this node does not offer that."
-                                    : " is in a device, which derives no HMAC key from it. Use a key of the type hmac."));
+                                    : " is in a device, which derives no HMAC key from it. Use a key of the type"
+                                            + " hmac."));
         }
         return switch (fault) {
             case KEY_FUNCTION_NOT_PERMITTED -> {
@@ -270,7 +272,8 @@ public final class VersionOperation {
             case WRAPPED_KEY_INVALID, WRAPPED_KEY_LEN_RANGE ->
                 Refusal.of(
                         Fault.WRAPPED_KEY_INVALID,
-                        "The wrapped key or ciphertext is damaged, is of another type, or was made with another key or version.");
+                        "The wrapped key or ciphertext is damaged, is of another type, or was made with another key or"
+                                + " version.");
             default -> token.explained(refused, call);
         };
     }

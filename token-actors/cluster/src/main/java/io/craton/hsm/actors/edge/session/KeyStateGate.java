@@ -66,6 +66,7 @@ public final class KeyStateGate {
         }
         return withoutLimitedOriginal(call, slot, key, KeyRule.ORIGINAL_HAS_USAGE_LIMITS)
                 .flatMap(_ -> validity(call, slot, key))
+                .map(it -> use.intent() == OperationSpec.Intent.PROVES_POSSESSION ? it.forProofOfPossession() : it)
                 .flatMap(validity -> {
                     long now = time.millis();
                     call.names().noteState(validity.stateAt(now));
