@@ -1,0 +1,4 @@
+@NullMarked
+package io.craton.hsm.actors.health;
+
+import org.jspecify.annotations.NullMarked;
