@@ -48,7 +48,6 @@ import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.token.TokenObject;
-import io.craton.hsm.keys.token.VersionReader;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.keys.use.PublicKeyVersion;
 import java.nio.charset.StandardCharsets;
@@ -305,7 +304,7 @@ public final class KeyService {
      * protects the current version of several, and a key that waits for its deletion.
      */
     public List<ObjectHandle> destroy(Key key, boolean allVersions) {
-        return access.destroy(key, allVersions);
+        return access.send(key.selected(), new KeyChange.Destroy(allVersions)).objects();
     }
 
     /** @throws Refusal unless {@link #destroyObjects} could destroy all of them */
@@ -343,7 +342,7 @@ public final class KeyService {
     }
 
     public VersionDetails details(Key.Version version) {
-        return new VersionReader(token).details(version);
+        return token.details(version);
     }
 
     public KeyRotation rotation() {

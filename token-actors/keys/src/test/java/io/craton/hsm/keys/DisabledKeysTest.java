@@ -220,7 +220,7 @@ class DisabledKeysTest {
     void keepsAVersionWithLongTagsDeletedWhenItGetsASuccessor() {
         VersionedSecrets secrets = keys.secrets();
         Key first = secrets.create("s", Octets.copyOf(DATA));
-        secrets.configure("s", List.of(new KeyEdit.SetTags(Map.of("owner", "x".repeat(200)), true)));
+        secrets.configure("s", List.of(new KeyEdit.SetTags(Map.of("owner", "x".repeat(200)), true)), List.of());
         secrets.delete("s", List.of(1));
         secrets.addVersion(first, Octets.copyOf(DATA));
 

@@ -3,10 +3,12 @@ package io.craton.hsm.keys;
 import static io.craton.hsm.keys.UnattendedToken.assertRefused;
 import static io.craton.hsm.keys.UnattendedToken.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.craton.hsm.actors.edge.FakeCluster;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.ProblemKind;
+import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
@@ -25,6 +27,7 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.secret.SecretVersion;
 import io.craton.hsm.keys.secret.VersionedSecrets;
+import io.craton.hsm.keys.token.TokenObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -34,6 +37,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -86,6 +90,20 @@ class KeyCommandsTest {
                     .toList();
             return threads.invokeAll(requests).stream().map(Future::resultNow).toList();
         }
+    }
+
+    @Test
+    void destroysNoneOfSeveralObjectsIfOneIsRefused() {
+        List<TokenObject> objects = Stream.of("app-a", "other", "app-b")
+                .map(name -> TokenObject.of(token.generate(name, "aes").main()))
+                .toList();
+        KeyService limited = token.at("n2", "app", "label=app-* allow=use,destroy");
+
+        assertThatExceptionOfType(Refusal.class).isThrownBy(() -> limited.destroyObjects(objects));
+        assertThat(keys.list("").keys()).hasSize(3);
+
+        limited.destroyObjects(List.of(objects.getFirst(), objects.getLast()));
+        assertThat(keys.list("").keys()).map(Key::name).containsExactly("other");
     }
 
     @Test
@@ -165,10 +183,10 @@ class KeyCommandsTest {
 
     @Test
     void versionsThatAWriteHasDestroyedStayAwayWhenMoreAreKept() {
-        keys.secrets().configure("s", List.of(new KeyEdit.KeptVersions(2)));
+        keys.secrets().configure("s", List.of(new KeyEdit.KeptVersions(2)), List.of());
         IntStream.range(0, 5).forEach(number -> put(keys, "value " + number));
 
-        keys.secrets().configure("s", List.of(new KeyEdit.KeptVersions(20)));
+        keys.secrets().configure("s", List.of(new KeyEdit.KeptVersions(20)), List.of());
 
         assertThat(put(keys, "another").secret().versions(KeyConstraints.NONE))
                 .map(SecretVersion::number)

@@ -22,14 +22,7 @@ import io.craton.hsm.keys.token.TokenObject;
 import java.util.Optional;
 
 /** Reads and changes the usage limits of keys. The two keys of a pair each have their own. */
-public final class KeyLimitChanges {
-
-    private final TokenAccess token;
-
-    public KeyLimitChanges(TokenAccess token) {
-        this.token = token;
-    }
-
+public record KeyLimitChanges(TokenAccess token) {
     /** The exact counts. Nodes return the uses that they have reserved, which briefly slows down the key. */
     public LimitStatus status(TokenObject key) {
         if (!key.isKey() || key.handle().isSessionObject()) {

@@ -22,18 +22,7 @@ import java.util.List;
  * Adds versions to keys, changes which version is current, and sets rotation schedules. A new version is one change, and
  * the result has it selected. Methods block, and throw a {@link Refusal}. Not thread-safe.
  */
-public final class KeyRotation {
-
-    private final TokenKeyAccess access;
-    private final TokenAccess token;
-    private final KeyGrants grants;
-
-    public KeyRotation(TokenKeyAccess access, KeyGrants grants) {
-        this.access = access;
-        this.token = access.token();
-        this.grants = grants;
-    }
-
+public record KeyRotation(TokenKeyAccess access, KeyGrants grants) {
     /** Generates the version after the selected one, which must be current. */
     public Key rotate(Key key, Duration overlap, Staging staging) {
         return rotate(KeyTarget.of(key), nextVersion(key, overlap, staging));
@@ -46,8 +35,8 @@ public final class KeyRotation {
 
     /** The new version has these {@linkplain Successor#with attributes} from the start. */
     public Key rotate(KeyTarget key, VersionOptions options, Attributes ofKey, Attributes ofPublicKey) {
-        return TokenKeyAccess.keyOf(
-                access.send(new KeyRequest.Rotate(token.asUser(), key, keepingUsers(options), ofKey, ofPublicKey)));
+        return TokenKeyAccess.keyOf(access.send(
+                new KeyRequest.Rotate(access.token().asUser(), key, keepingUsers(options), ofKey, ofPublicKey)));
     }
 
     /** The options for the version after the selected one. */
@@ -57,7 +46,7 @@ public final class KeyRotation {
 
     /** Has the token stage or refuse a version with which an application would lose the key. */
     VersionOptions keepingUsers(VersionOptions options) {
-        return options.keeping(grants.pinned(token.scope().slot()));
+        return options.keeping(grants.pinned(access.token().scope().slot()));
     }
 
     /** Adds the version after the selected one, which must be current. */
@@ -76,8 +65,8 @@ public final class KeyRotation {
 
     /** Adds several versions in a row, in one change. */
     Key addVersions(KeyTarget key, VersionOptions options, List<SuppliedKey> versions) {
-        KeyScope scope = token.asUser();
-        List<Template> values = new ObjectCreator(token)
+        KeyScope scope = access.token().asUser();
+        List<Template> values = new ObjectCreator(access.token())
                 .copies(versions.stream().flatMap(it -> it.templates().stream()).toList());
         return TokenKeyAccess.keyOf(access.send(new KeyRequest.AddVersion(scope, key, keepingUsers(options), values)));
     }
@@ -90,7 +79,7 @@ public final class KeyRotation {
 
     /** {@link #promote} as a step of a larger change. */
     public KeyChange promotion() {
-        return new KeyChange.Promote(grants.pinned(token.scope().slot()));
+        return new KeyChange.Promote(grants.pinned(access.token().scope().slot()));
     }
 
     /**

@@ -18,13 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads and changes the states of keys (SP 800-57). This needs no session, so a key can be suspended without a PIN. */
-public final class KeyStateChanges {
-    private final TokenKeyAccess keys;
-
-    public KeyStateChanges(TokenKeyAccess keys) {
-        this.keys = keys;
-    }
-
+public record KeyStateChanges(TokenKeyAccess keys) {
     /** What the token has recorded, also about a key that was destroyed. */
     public KeyStatus status(ObjectHandle key) {
         try {

@@ -95,7 +95,9 @@ public final class VersionedSecrets {
 
     /** Empty also for the name of a setting, and for the label of a single version. */
     public Optional<StoredSecret> lookUp(String name) {
-        return keys.lookUpWhole(token.named(NameKind.SECRET, name))
+        KeySelector.Named selector = token.named(NameKind.SECRET, name);
+        return keys.lookUpForUse(selector)
+                .filter(selector::isNameOf)
                 .filter(KindOfKey.SECRET::includes)
                 .map(StoredSecret::new);
     }
@@ -119,7 +121,8 @@ public final class VersionedSecrets {
         });
         if (!isComplete) {
             throw Refusal.conflict(
-                    "The token has too many keys and secrets for one list. List a longer path, or use the native API, which has pages.");
+                    "The token has too many keys and secrets for one list. List a longer path, or use the native API,"
+                            + " which has pages.");
         }
     }
 
@@ -266,9 +269,9 @@ public final class VersionedSecrets {
     public Refusal unreadable(Key.Version version) {
         String subject = "Version " + version.number() + " of the secret";
         if (!SecretVersion.of(version).existsAt(keys.time().instant())) {
-            return Refusal.conflict(
-                    subject
-                            + " has no value, or is deleted. An application can bring back a deleted version with \"vault kv undelete\".");
+            return Refusal.conflict(subject
+                    + " has no value, or is deleted. An application can bring back a deleted version with"
+                    + " \"vault kv undelete\".");
         }
         if (ObjectRules.isWithheldData(token.object(version.handle()).attributes())) {
             return Refusal.conflict(subject + " is sensitive or not extractable, so nobody can read it.");
@@ -322,12 +325,11 @@ public final class VersionedSecrets {
         return distinct;
     }
 
-    /** Changes the settings of a secret, and creates it without a value if it does not exist. */
-    public void configure(String name, List<KeyEdit> edits) {
-        configure(name, edits, List.of());
-    }
-
-    /** @param resets further edits, which need no right unless they change something */
+    /**
+     * Changes the settings of a secret, and creates it without a value if it does not exist.
+     *
+     * @param resets further edits, which need no right unless they change something
+     */
     public void configure(String name, List<KeyEdit> edits, List<KeyEdit> resets) {
         NameRules.check(name);
         configure(name, target(name), new SecretChange.Configure(edits, resets, true, ofNewSecret));

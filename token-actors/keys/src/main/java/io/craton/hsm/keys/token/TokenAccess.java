@@ -29,6 +29,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.TokenPage;
+import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
@@ -191,8 +192,7 @@ public final class TokenAccess {
 
     /** Reads an attribute that is no key material, and has the audit log record that. */
     public AttributeAnswer auditedValue(ObjectHandle object, AttributeType type) {
-        HsmRequest.GetAttributes request = new HsmRequest.GetAttributes(session(), object, List.of(type), true);
-        return caller.call(call -> valueOf(hsm.ask(call, request), call, this::explained))
+        return ask(new HsmRequest.GetAttributes(session(), object, List.of(type), true))
                 .getFirst();
     }
 
@@ -353,6 +353,19 @@ public final class TokenAccess {
     /** An object with all its public attributes. */
     public TokenObject object(ObjectHandle handle) {
         return new TokenObject(handle, inSession(session -> new HsmRequest.GetPublicAttributes(session, handle)));
+    }
+
+    /** A {@link Key} has only the short attributes of the versions that are not current. */
+    public VersionDetails details(Key.Version version) {
+        if (version.stage() == Key.Stage.CURRENT) {
+            return new VersionDetails(version);
+        }
+        Attributes all = object(version.handle()).attributes();
+        List<Key.Part> parts = new ArrayList<>(version.parts());
+        parts.set(
+                0,
+                version.main().with(all.toBuilder().remove(AttributeType.VALUE).build()));
+        return new VersionDetails(version.with(parts));
     }
 
     /**

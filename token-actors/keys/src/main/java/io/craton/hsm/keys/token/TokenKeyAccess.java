@@ -252,8 +252,4 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
     public Key edit(Key key, List<KeyEdit> edits) {
         return edits.isEmpty() ? key : change(key.selected(), new KeyChange.Edit(edits, false));
     }
-
-    public List<ObjectHandle> destroy(Key key, boolean allVersions) {
-        return send(key.selected(), new KeyChange.Destroy(allVersions)).objects();
-    }
 }

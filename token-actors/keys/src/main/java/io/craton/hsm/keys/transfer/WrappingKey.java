@@ -9,7 +9,6 @@ import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.lifecycle.WrappedImport;
-import io.craton.hsm.keys.token.TokenKeyAccess;
 import io.craton.hsm.keys.token.TokenObject;
 
 /** The transport key for which applications wrap the keys that they import. Methods block, and throw a {@link Refusal}. */
@@ -39,8 +38,8 @@ public record WrappingKey(KeyService keys) {
 
     /** A key with this label whose private key someone knows, or can decrypt with, would reveal every import. */
     private TokenObject find() {
-        return new TokenKeyAccess(keys.token(), keys.time())
-                .lookUpForUse(KeySelector.name(LABEL))
+        return keys.operations()
+                .lookUp(KeySelector.name(LABEL))
                 .map(key -> TokenObject.of(key.main()))
                 .map(WrappingKey::checked)
                 .orElseThrow(WrappingKey::missing);

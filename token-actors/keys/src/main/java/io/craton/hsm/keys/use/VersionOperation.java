@@ -33,7 +33,6 @@ import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenRefusals;
-import io.craton.hsm.keys.token.VersionReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -63,7 +62,7 @@ public final class VersionOperation {
             Scheme.Purpose purpose,
             MechanismChoice choice,
             Octets context) {
-        VersionDetails details = new VersionReader(token).details(version);
+        VersionDetails details = token.details(version);
         this.token = token;
         this.name = name;
         this.version = version;

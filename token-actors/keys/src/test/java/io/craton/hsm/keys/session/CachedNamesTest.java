@@ -21,6 +21,7 @@ import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -223,6 +224,29 @@ class CachedNamesTest {
                 key -> key.deletion().isPresent());
         assertSeenAtOnce(
                 WEB, () -> owner().cancelDeletion(web), key -> key.deletion().isEmpty());
+    }
+
+    @Test
+    void seesEachChangeOfASecret() {
+        KeySelector name = KeySelector.secret("password");
+        Runnable write = () -> owner().secrets().put("password", OptionalInt.empty(), KeyWording.utf8("secret"));
+        Predicate<Key> isDeleted = key -> key.current().constraints().deletionMillis() != VersionConstraints.NEVER;
+        write.run();
+
+        assertSeenAtOnce(name, write, key -> key.current().number() == 2);
+        assertSeenAtOnce(name, () -> owner().secrets().delete("password", List.of(2)), isDeleted);
+        assertSeenAtOnce(name, () -> owner().secrets().undelete("password", List.of(2)), isDeleted.negate());
+        assertSeenAtOnce(
+                name,
+                () -> owner().secrets().destroy("password", List.of(1)),
+                key -> key.version(1).isEmpty());
+        assertSeenAtOnce(
+                name,
+                () -> owner().secrets().configure("password", List.of(new KeyEdit.KeptVersions(3)), List.of()),
+                key -> key.constraints().keptVersions() == 3);
+
+        owner().destroy(owner().find(name), true);
+        assertThat(shop().secrets().lookUp("password")).isEmpty();
     }
 
     @Test
