@@ -3,14 +3,17 @@ package io.craton.hsm.ops.route;
 import static io.craton.hsm.ops.route.KeyFixture.done;
 import static io.craton.hsm.ops.route.KeyFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.auth.Operator;
 import io.craton.hsm.auth.Operator.SecondFactorUse;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.SlotId;
@@ -23,6 +26,7 @@ import io.craton.hsm.ops.http.JsonCaller.Reply;
 import io.craton.hsm.ops.http.RouteCaller;
 import io.craton.hsm.ops.route.key.InventoryResource;
 import io.craton.hsm.ops.route.key.KeyRoutes;
+import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
 import io.craton.hsm.ops.route.token.TokenResource;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +57,7 @@ class KeysByRoleTest {
     private final List<Route<?, ?>> routes = Stream.of(
                     new SlotResource(fixture).routes(),
                     new TokenResource(fixture).routes(),
+                    new RecoveryResource(fixture).routes(),
                     new InventoryResource(fixture, "test").routes(),
                     KeyRoutes.all(fixture))
             .flatMap(List::stream)
@@ -131,6 +136,27 @@ class KeysByRoleTest {
             return ((Route<Record, ?>) route)
                     .handle(call(Map.of("slot", "1"), (Record) new Empty()).with(login));
         }
+    }
+
+    @Test
+    void logsInToNoTokenThatHasTakenTheSlotDuringTheRequest() {
+        SlotId slot = new SlotId(1);
+        TokenDescription first = fixture.node.token(slot);
+        try (RequestLogin login = new RequestLogin(Fixture.userPin(PIN))) {
+            login.noteToken(first);
+            done(ask(
+                    anne,
+                    AdminOperation.TOKEN_DESTROY,
+                    "root",
+                    Map.of("serial", first.view().serial())));
+            done(ask(anne, AdminOperation.TOKEN_CREATE, "", Map.of("label", "root", "soPin", PIN, "userPin", PIN)));
+            assertThat(fixture.node.token(slot).view().initialized()).isTrue();
+
+            assertThatExceptionOfType(Refusal.class)
+                    .isThrownBy(() -> login.keys(fixture, call(Map.of(), new Empty()), slot))
+                    .matches(it -> it.is(Fault.SESSION_HANDLE_INVALID));
+        }
+        assertThat(fixture.node.sessions()).isZero();
     }
 
     @Test
