@@ -426,7 +426,8 @@ static void sign_only(const char *token, uint64_t clients, double seconds) {
     }
 }
 
-static void probe(const char *token, double seconds) {
+/* The number keeps the IDs of the probes apart. A key with an ID that is in use would wait for the other nodes. */
+static void probe(const char *token, uint64_t number, double seconds) {
     long long end = now_nanos() + (long long)(seconds * 1e9);
     while (goes_on(end) && !ensure_session(token)) {
         rest_for(RETRY_PAUSE_NANOS);
@@ -437,7 +438,7 @@ static void probe(const char *token, double seconds) {
         int is_answered;
         if (step == 0) {
             snprintf(label, sizeof label, "%s-%llu", self, (unsigned long long)++written);
-            key = create(label, written, CK_TRUE);
+            key = create(label, number << 32 | written, CK_TRUE);
             is_answered = key != 0;
         } else {
             CK_RV rv = step == 3 ? destroy(label, key) : sign(label, key);
@@ -800,7 +801,7 @@ int main(int argc, char **argv) {
         outlive_lease(token, client, atof(argv[8]));
     } else if (strcmp(task, "probe") == 0) {
         snprintf(self, sizeof self, "%s-%s", task, argv[7]);
-        probe(token, atof(argv[8]));
+        probe(token, strtoull(argv[7], NULL, 10), atof(argv[8]));
     } else if (strcmp(task, "hoard") == 0) {
         snprintf(self, sizeof self, "%s-%s", task, argv[7]); /* each process has a login of its own */
         hoard(token, client, atof(argv[8]));
