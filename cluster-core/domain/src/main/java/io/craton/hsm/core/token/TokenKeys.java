@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * The keys of a token in one state. It follows the ledgers and the reader's index, and never scans the objects. Its
  * parts have their stored attributes.
  */
-public record TokenKeys(TokenState state, ObjectReader reader) {
+public final class TokenKeys {
     /** A search with no other attributes asks for a kind of object, not for a particular one. */
     private static final Set<AttributeType> LIST_ATTRIBUTES =
             Set.of(AttributeType.CLASS, AttributeType.TOKEN, AttributeType.PRIVATE, AttributeType.CERTIFICATE_TYPE);
@@ -52,9 +52,24 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
 
     static final ObjectHandle START = new ObjectHandle(0);
 
-    /** A step of a command must find the objects that the earlier steps have stored. */
-    public TokenKeys {
-        reader = reader.in(state);
+    private final TokenState state;
+    private final ObjectReader reader;
+
+    /** The last result of {@link #seriesOf}. One decision asks for the same key many times, and each time would be a scan. */
+    private List<VersionRecord> lastSeries = List.of();
+
+    public TokenKeys(TokenState state, ObjectReader reader) {
+        this.state = state;
+        // A step of a command must find the objects that the earlier steps have stored.
+        this.reader = reader.in(state);
+    }
+
+    public TokenState state() {
+        return state;
+    }
+
+    public ObjectReader reader() {
+        return reader;
     }
 
     /** The object, if it exists and is readable. A long secret lacks its value. */
@@ -211,7 +226,13 @@ public record TokenKeys(TokenState state, ObjectReader reader) {
 
     /** All versions of the key that an object belongs to, oldest first. */
     List<VersionRecord> seriesOf(ObjectHandle object) {
-        return versions().seriesOf(versionOf(object));
+        VersionRecord member = versionOf(object);
+        List<VersionRecord> series = lastSeries;
+        if (!series.contains(member)) {
+            series = versions().seriesOf(member);
+            lastSeries = series;
+        }
+        return series;
     }
 
     Optional<VersionRecord> inStage(ObjectHandle object, Key.Stage stage) {

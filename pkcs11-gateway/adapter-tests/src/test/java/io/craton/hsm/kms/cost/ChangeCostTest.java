@@ -96,7 +96,7 @@ class ChangeCostTest {
         KMIP   | import                       | 1        | 1       | 0
         KMIP   | write a secret               | 1        | 1       | 0
         KMIP   | get for the first time       | 2        | 1       | 0
-        # These do not keep the rule yet.
+        # The calling node reads first: a wrapping key, the present value, or the attributes of KMIP.
         VAULT  | import                       | 2        | 1       | 0
         VAULT  | patch a secret               | 2        | 1       | 1
         AWS    | import                       | 3        | 1       | 1
