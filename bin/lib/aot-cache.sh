@@ -5,6 +5,7 @@ readonly AOT_TRAINING_SECONDS=120
 # The workload runs for a fixed time, so that a slow machine trains less instead of longer.
 readonly AOT_WORKLOAD_SECONDS=5
 readonly AOT_WORKLOAD_TIMEOUT_SECONDS=30
+readonly AOT_CHANGES_SECONDS=10
 
 # Prints the JVM flags that write a cache to file $2. If $2 is empty, prints the flags that use the cache $1, provided
 # that it matches the current build.
@@ -35,6 +36,7 @@ train_aot_cache() {
         await_serving
         admit_local_user
         train_operations
+        train_changes
         train_failover
         kill -TERM "$(pid_of n1)" "$(pid_of n2)"
         # Writing the node's cache leaves a processor free.
@@ -126,6 +128,25 @@ train_kms() {
         -d '{"KeyId":"alias/training","Plaintext":"aGVsbG8="}' "$url/" || true
     signed_curl kms-xks-proxy "${options[@]}" -H "Content-Type: application/json" \
         -d "$(xks_encryption aGVsbG8=)" "$url/kms/xks/v1/keys/training/encrypt" || true
+}
+
+# Writes secrets and creates keys by name, in both tokens. Code that the training has not compiled collects a profile in
+# every node, which slows down its first thousands of requests.
+train_changes() {
+    local slot url options=(-sS --noproxy '*' --cacert "$home/ca/ca.pem" -H "@$home/bearer")
+    [ -s "$home/demo.token" ] || return 0
+    url=$(kms_url n1)
+    as_operator "$(admin_urls)" token unattended on --yes --token slot0 --pin-file "$home/user.pin" </dev/null &&
+        create_demo_credential slot0 api-token demo.token </dev/null || return 0
+    echo "Authorization: Bearer $(<"$home/demo.token")" >"$home/bearer"
+    for slot in slot0 slot1; do
+        # curl sends a request for each number in the brackets, and leaves out the fragment.
+        timeout --foreground $AOT_CHANGES_SECONDS curl "${options[@]}" -d '{"data":{"password":"training"}}' \
+            "$url/v1/$slot/data/training#[1-1000]" >/dev/null &
+        timeout --foreground $AOT_CHANGES_SECONDS curl "${options[@]}" -d '{"type":"ecdsa-p256"}' \
+            "$url/v1/$slot/keys/training-[1-1000]" >/dev/null &
+    done
+    wait
 }
 
 # Pauses n2 for longer than an election timeout: its client moves to n1, and the groups elect their leaders again. This
