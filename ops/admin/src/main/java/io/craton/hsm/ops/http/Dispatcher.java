@@ -199,6 +199,7 @@ final class Dispatcher {
                     keys.finish(
                             operator.id(),
                             key.text(),
+                            answer,
                             isSecret && answer.status() == route.status() ? withheld(id) : answer);
                 }
                 yield answer;

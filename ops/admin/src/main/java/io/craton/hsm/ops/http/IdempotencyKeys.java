@@ -30,7 +30,9 @@ final class IdempotencyKeys {
 
     private record Name(OperatorId operator, String key) {}
 
-    private record Entry(byte[] digest, Optional<ApiResponse> answer, long sinceNanos, boolean isNumbered) {}
+    /** @param isRefused whether the request has changed nothing. Its key may belong to a request at another node. */
+    private record Entry(
+            byte[] digest, Optional<ApiResponse> answer, long sinceNanos, boolean isNumbered, boolean isRefused) {}
 
     /** The result of looking up a key. */
     sealed interface Found {
@@ -88,11 +90,15 @@ final class IdempotencyKeys {
         Name name = new Name(operator, key.text());
         Entry known = entries.get(name);
         if (known != null) {
-            if (!MessageDigest.isEqual(known.digest(), digest)) {
+            boolean isSame = MessageDigest.isEqual(known.digest(), digest);
+            if (!isSame && !known.isRefused()) {
                 return Found.Reused.REUSED;
             }
-            if (key.attempt() == IdempotencyKey.Attempt.UNSTATED
-                    && known.answer().filter(IdempotencyKeys::callsForRetry).isPresent()) {
+            if (!isSame
+                    || (key.attempt() == IdempotencyKey.Attempt.UNSTATED
+                            && known.answer()
+                                    .filter(IdempotencyKeys::callsForRetry)
+                                    .isPresent())) {
                 entries.remove(name);
                 return begin(operator, key, digest, nowNanos);
             }
@@ -102,7 +108,7 @@ final class IdempotencyKeys {
         if (!makeRoom(operator)) {
             return isNumbered ? Found.First.FIRST : Found.Full.FULL;
         }
-        entries.put(name, new Entry(digest, Optional.empty(), nowNanos, isNumbered));
+        entries.put(name, new Entry(digest, Optional.empty(), nowNanos, isNumbered, false));
         return Found.First.FIRST;
     }
 
@@ -128,8 +134,10 @@ final class IdempotencyKeys {
     /**
      * Stores the response. One that calls for a retry is dropped, so that the retry is executed, unless attempts are
      * numbered.
+     *
+     * @param kept what a repetition gets in place of the answer
      */
-    synchronized void finish(OperatorId operator, String key, ApiResponse answer) {
+    synchronized void finish(OperatorId operator, String key, ApiResponse answer, ApiResponse kept) {
         Name name = new Name(operator, key);
         Entry begun = entries.get(name);
         if (begun == null) {
@@ -138,7 +146,10 @@ final class IdempotencyKeys {
         if (callsForRetry(answer) && !begun.isNumbered()) {
             entries.remove(name);
         } else {
-            entries.put(name, new Entry(begun.digest(), Optional.of(answer), begun.sinceNanos(), begun.isNumbered()));
+            boolean isRefused = answer.status() >= 400 && answer.status() < 500;
+            entries.put(
+                    name,
+                    new Entry(begun.digest(), Optional.of(kept), begun.sinceNanos(), begun.isNumbered(), isRefused));
         }
     }
 

@@ -16,6 +16,23 @@ class IdempotencyKeysTest {
     private final IdempotencyKeys keys = new IdempotencyKeys();
     private final byte[] request = keys.digest("POST /a", new byte[] {1});
 
+    private void finish(OperatorId operator, String key, ApiResponse answer) {
+        keys.finish(operator, key, answer, answer);
+    }
+
+    @Test
+    void aRefusedRequestDoesNotTakeTheKeyButAWithheldAnswerDoes() {
+        ApiResponse conflict = new ApiResponse(409, new Empty(), Map.of());
+        byte[] other = keys.digest("POST /other", new byte[0]);
+        keys.begin(ANNE, key("k"), other, 0);
+        finish(ANNE, "k", conflict);
+        assertThat(keys.begin(ANNE, key("k"), other, 0)).isEqualTo(new Found.Replay(conflict));
+
+        assertThat(keys.begin(ANNE, key("k"), request, 0)).isEqualTo(Found.First.FIRST);
+        keys.finish(ANNE, "k", DONE, conflict);
+        assertThat(keys.begin(ANNE, key("k"), other, 0)).isEqualTo(Found.Reused.REUSED);
+    }
+
     private static IdempotencyKey key(String text) {
         return IdempotencyKey.of(text, null);
     }
@@ -23,11 +40,11 @@ class IdempotencyKeysTest {
     @Test
     void numberedAttemptsDisplaceOnlyEachOther() {
         keys.begin(ANNE, key("kept"), request, 0);
-        keys.finish(ANNE, "kept", DONE);
+        finish(ANNE, "kept", DONE);
         for (int i = 0; i < IdempotencyKeys.MAX_KEPT_PER_OPERATOR; i++) {
             assertThat(keys.begin(ANNE, IdempotencyKey.of("k" + i, "1"), request, 0))
                     .isEqualTo(Found.First.FIRST);
-            keys.finish(ANNE, "k" + i, DONE);
+            finish(ANNE, "k" + i, DONE);
         }
 
         assertThat(keys.begin(ANNE, IdempotencyKey.of("k1", "2"), request, 0)).isEqualTo(new Found.Replay(DONE));
@@ -40,7 +57,7 @@ class IdempotencyKeysTest {
     void givesTheFirstAnswerAgain() {
         assertThat(keys.begin(ANNE, key("k"), request, 0)).isEqualTo(Found.First.FIRST);
         assertThat(keys.begin(ANNE, key("k"), request, 0)).isEqualTo(Found.InProgress.IN_PROGRESS);
-        keys.finish(ANNE, "k", DONE);
+        finish(ANNE, "k", DONE);
         assertThat(keys.begin(ANNE, key("k"), request, 0)).isEqualTo(new Found.Replay(DONE));
     }
 
@@ -56,21 +73,21 @@ class IdempotencyKeysTest {
     @Test
     void keepsOperatorsApart() {
         keys.begin(ANNE, key("k"), request, 0);
-        keys.finish(ANNE, "k", DONE);
+        finish(ANNE, "k", DONE);
         assertThat(keys.begin(BOB, key("k"), request, 0)).isEqualTo(Found.First.FIRST);
     }
 
     @Test
     void doesNotKeepAnAnswerThatAsksToTryAgain() {
         keys.begin(ANNE, key("k"), request, 0);
-        keys.finish(ANNE, "k", new ApiResponse(503, new Empty(), Map.of()));
+        finish(ANNE, "k", new ApiResponse(503, new Empty(), Map.of()));
         assertThat(keys.begin(ANNE, key("k"), request, 0)).isEqualTo(Found.First.FIRST);
     }
 
     @Test
     void forgetsAfterItsTime() {
         keys.begin(ANNE, key("k"), request, 0);
-        keys.finish(ANNE, "k", DONE);
+        finish(ANNE, "k", DONE);
         long kept = IdempotencyKeys.KEPT.toNanos();
         assertThat(keys.begin(ANNE, key("k"), request, kept - 1)).isEqualTo(new Found.Replay(DONE));
         assertThat(keys.begin(ANNE, key("k"), request, kept)).isEqualTo(Found.First.FIRST);

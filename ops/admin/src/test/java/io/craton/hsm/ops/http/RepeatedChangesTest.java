@@ -39,8 +39,12 @@ class RepeatedChangesTest {
                         .status())
                 .isEqualTo(ProblemKind.KEY_REUSED.httpStatus());
 
-        assertThat(send(AdminOperation.KEY_ROTATE, "two", "{}").status()).isEqualTo(200);
-        assertThat(send(AdminOperation.KEY_ROTATE, "two", "{}").status()).isEqualTo(200);
+        ApiResponse rotated = send(AdminOperation.KEY_ROTATE, "two", "{}");
+        assertThat(rotated.status()).isEqualTo(200);
+        assertThat(send(AdminOperation.KEY_ROTATE, "two", "{}"))
+                .usingRecursiveComparison()
+                .ignoringFields("headers")
+                .isEqualTo(rotated);
 
         assertThat(keys.show("www").at("/key/versions").asInt()).isEqualTo(2);
     }
