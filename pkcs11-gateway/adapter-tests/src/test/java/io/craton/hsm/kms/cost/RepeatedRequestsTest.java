@@ -265,6 +265,26 @@ class RepeatedRequestsTest {
     }
 
     @Test
+    void recognisesARepeatedPatchAfterItsSecretWasDeleted() {
+        String application = newApplication();
+        VaultClient vault = new VaultClient(network, credentialOf(application));
+        String path = "demo/data/" + application + "-key";
+        var _ = vault.post(path, "{'data':{'a':1}}").data();
+        Sent first = network.with(KEY, "1", () -> vault.patch(path, "{'data':{'b':2}}"));
+
+        vault.delete(path).isEmpty();
+        assertThat(network.repeat(first)).startsWith("200").contains("\"version\":2");
+        assertThat(network.with(KEY, "2", () -> vault.patch(path, "{'data':{'c':3}}"))
+                        .answer())
+                .startsWith("404");
+
+        vault.delete(path.replace("/data/", "/metadata/")).isEmpty();
+        assertThat(network.repeat(first)).contains("was carried out before");
+        vault.patch(path, "{'data':{'c':3}}").isNotFound();
+        vault.get(path.replace("/data/", "/metadata/")).isNotFound();
+    }
+
+    @Test
     void refusesARepetitionWhoseKeyIsGoneEvenIfAnotherHasItsName() throws GeneralSecurityException {
         String application = newApplication();
         Changes vault = through(Interface.VAULT, application);

@@ -2,6 +2,8 @@ package io.craton.hsm.kms.vault.kv;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeyChange;
@@ -96,12 +98,12 @@ public final class KvData {
         ObjectNode patch = data(call.parameters());
         Optional<StoredSecret> secret = secret(call);
         SecretVersion current = current(secret).orElse(null);
-        if (current == null) {
-            return Reply.notFound();
-        }
-        if (!current.existsAt(call.keys().time().instant())) {
+        if (current == null || !current.existsAt(call.keys().time().instant())) {
             call.parameters().ignore("options");
-            return Reply.of(404, KvMetadata.of(secret.get(), current));
+            return writtenEarlier(call)
+                    .map(it -> Reply.of(KvMetadata.of(it.secret(), it.version())))
+                    .orElseGet(() ->
+                            current == null ? Reply.notFound() : Reply.of(404, KvMetadata.of(secret.get(), current)));
         }
         return put(
                 call,
@@ -113,6 +115,20 @@ public final class KvData {
                                         .flatMap(it -> value(call, it))
                                         .orElseThrow(() -> Refusal.conflict("The secret has just been deleted.")),
                                 patch))));
+    }
+
+    /** What an earlier attempt of this request has written. No secret has this version, so nothing is written now. */
+    private static Optional<VersionedSecrets.Written> writtenEarlier(VaultCall call) {
+        try {
+            return Optional.of(call.keys().secrets().put(path(call), OptionalInt.of(Integer.MAX_VALUE), Octets.EMPTY));
+        } catch (Refusal refusal) {
+            if (refusal.is(Fault.REQUEST_NUMBER_REUSED)
+                    || refusal.kind() == ProblemKind.UNAVAILABLE
+                    || refusal.kind() == ProblemKind.TOO_MANY_REQUESTS) {
+                throw refusal;
+            }
+            return Optional.empty();
+        }
     }
 
     static Optional<SecretVersion> current(Optional<StoredSecret> secret) {
