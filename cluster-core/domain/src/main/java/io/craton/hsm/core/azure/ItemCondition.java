@@ -33,7 +33,9 @@ public sealed interface ItemCondition extends Precondition {
         /** A key whose current version has or awaits a certificate. */
         CERTIFICATE,
         /** The selected version has or awaits one. */
-        VERSION_OF_CERTIFICATE;
+        VERSION_OF_CERTIFICATE,
+        /** The selected version is not {@linkplain VersionDetails#isHeldForCertificate held for its certificate}. */
+        NOT_HELD;
 
         public boolean includes(Key key) {
             return switch (this) {
@@ -44,6 +46,7 @@ public sealed interface ItemCondition extends Precondition {
                             && isCertified(key.current())
                             && WebKeyTypes.typeOf(key.main().attributes()).isPresent();
                 case VERSION_OF_CERTIFICATE -> isCertified(key.selectedVersion());
+                case NOT_HELD -> !new VersionDetails(key.selectedVersion()).isHeldForCertificate();
             };
         }
 

@@ -66,7 +66,7 @@ public record VersionUpdate(
                 notBefore.filter(_ -> !notBefore.equals(present.notBeforeSeconds())),
                 expires.filter(_ -> !expires.equals(present.expiresSeconds())),
                 others.stream().filter(it -> !isShown(it, present)).toList(),
-                enabled.filter(it -> it == hasOwnHold));
+                enabled.filter(it -> it == hasOwnHold && !present.isHeldForCertificate()));
         return Outcome.enforce(rest.problem(present)).map(_ -> rest.atMost());
     }
 

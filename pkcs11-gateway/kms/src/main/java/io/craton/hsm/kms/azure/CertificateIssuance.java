@@ -58,9 +58,9 @@ final class CertificateIssuance {
         CertificatePolicy policy = Objects.requireNonNullElse(request.policy(), CertificatePolicy.NONE)
                 .completed(call, present);
         KeySpec spec = policy.spec();
-        PendingCertificate.requirePossible(call.keys(), call.name(), spec);
         ItemChange change = CertificateRoutes.change(request.attributes(), request.tags(), policy.contentType())
                 .with(policy.stored(), WebKey.suffixOf(policy.key().kty()));
+        PendingCertificate.requirePossible(call.keys(), call.name(), spec, change.disables());
         Optional<PendingCertificate> latest = present.map(it -> PendingCertificate.of(call.keys(), it));
         boolean keepsKey = Boolean.TRUE.equals(policy.key().reuseKey());
         if (latest.isPresent() && latest.get().takesLatest(spec, keepsKey)) {
@@ -69,13 +69,15 @@ final class CertificateIssuance {
                     call,
                     policy,
                     latest.get(),
+                    change.disables(),
                     Stream.concat(opening, change.enabling().stream()).toList());
         }
         Attributes held = change.disables() ? PendingCertificate.HELD : Attributes.NONE;
         PendingCertificate generated =
                 generate(new NewVersion(call, spec, change.withoutAttributes()), policy, held, latest);
         try {
-            return issue(call, policy, generated, change.disables() ? change.enabling() : List.of());
+            boolean endsHold = change.disables() && policy.issuedBy().is(Issuer.SELF);
+            return issue(call, policy, generated, change.disables(), endsHold ? change.enabling() : List.of());
         } catch (Refusal refusal) {
             // An approval is for this version, so the repeated request must find it.
             if (!(refusal.reason().orElse(null) instanceof MissingApproval)
@@ -104,12 +106,16 @@ final class CertificateIssuance {
 
     /** Signs the certificate or its request, and then makes the changes. */
     private static Pending issue(
-            AzureCall call, CertificatePolicy policy, PendingCertificate version, List<KeyChange> changes) {
+            AzureCall call,
+            CertificatePolicy policy,
+            PendingCertificate version,
+            boolean isDisabled,
+            List<KeyChange> changes) {
         Optional<byte[]> request = Optional.empty();
         if (policy.issuedBy().is(Issuer.SELF)) {
             version.selfSign(policy.profile(), changes);
         } else {
-            request = version.awaitAuthority(policy.profile(), changes);
+            request = version.awaitAuthority(policy.profile(), isDisabled, changes);
         }
         // Azure always answers so, and the SDK for Python fetches the certificate only after it has polled.
         return describe(call, version.key(), policy, request, true);

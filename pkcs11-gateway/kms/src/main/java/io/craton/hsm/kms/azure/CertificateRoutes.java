@@ -106,7 +106,7 @@ final class CertificateRoutes {
             PendingCertificate latest = PendingCertificate.of(call.keys(), call.live(present));
             CertificatePolicy policy = given.completed(call, present);
             // The next request says what the policy says, also if another application signs it.
-            PendingCertificate.requirePossible(call.keys(), call.name(), policy.spec());
+            PendingCertificate.requirePossible(call.keys(), call.name(), policy.spec(), false);
             return call.keys()
                     .changed(
                             latest.target().provided(ItemCondition.Is.LIVE),

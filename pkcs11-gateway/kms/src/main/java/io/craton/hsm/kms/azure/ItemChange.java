@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.azure;
 
+import io.craton.hsm.core.azure.ItemCondition;
 import io.craton.hsm.core.azure.VersionUpdate;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.KeyChange;
@@ -8,6 +9,7 @@ import io.craton.hsm.core.key.Precondition;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.KeyTags;
+import io.craton.hsm.keys.exchange.PendingCertificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,7 +124,11 @@ record ItemChange(
 
     /** Sets all this for an existing version. */
     KeyChange update() {
-        return new KeyChange.ByRule(new VersionUpdate(notBefore(), expires(), editsBesidesDates(), enabled()));
+        KeyChange update =
+                new KeyChange.ByRule(new VersionUpdate(notBefore(), expires(), editsBesidesDates(), enabled()));
+        KeyChange release =
+                new KeyChange.Either(ItemCondition.Is.NOT_HELD, new KeyChange.All(), PendingCertificate.RELEASE);
+        return enabled().orElse(false) ? new KeyChange.All(List.of(release, update)) : update;
     }
 
     /** Updates the version that the path names, and describes it. */

@@ -252,18 +252,34 @@ class AzureIssuanceTest {
     }
 
     @Test
-    void keepsACertificateDisabledThatIsMergedAfterAnInterruptedRequest() throws Exception {
-        merge(issued(createDisabled(UNKNOWN))).id();
-        assertUnusable();
-        enable();
+    void givesTheRequestOfADisabledCertificateAsOftenAsItIsAskedFor() throws Exception {
+        for (int version = 1; version <= 2; version++) {
+            PublicKey key = issued(createDisabled(UNKNOWN)).getPublicKey();
+            assertThat(issued(createDisabled(UNKNOWN)).getPublicKey()).isEqualTo(key);
+            client.send("PATCH " + latestKey(), "{'attributes':{'enabled':false}}")
+                    .id();
+            assertUnusable();
 
-        dieBefore("Change", () -> createDisabled(UNKNOWN));
-        assertUnusable();
-        merge(issued(client.send("GET " + PENDING))).id();
+            merge(issued(client.send("GET " + PENDING))).id();
 
-        assertThat(stored().current().number()).isEqualTo(2);
-        assertUnusable();
+            assertThat(stored().current().number()).isEqualTo(version);
+            assertUnusable();
+            enable();
+            sign().bytes("/value");
+        }
+    }
+
+    @Test
+    void enablesACertificateThatStillWaitsForItsMerge() throws Exception {
+        createDisabled(UNKNOWN).id();
         enable();
+        sign().bytes("/value");
+
+        client.send("PATCH /certificates/www", "{'attributes':{'enabled':false}}")
+                .id();
+        assertUnusable();
+        merge(issued(client.send("POST /certificates/www/create", "{'attributes':{'enabled':true}}")))
+                .id();
         sign().bytes("/value");
     }
 
@@ -411,7 +427,6 @@ class AzureIssuanceTest {
 
         X509Certificate next =
                 issued(client.send("POST /certificates/www/create", disabled, UNKNOWN.replace('\'', '"')));
-        assertThat(client.send("GET " + PENDING).text("/csr")).isEmpty();
         // The one change completes the rotation. The version is not enabled meanwhile.
         assertThat(fixture.requestsOf(
                         () -> assertThat(assertDoesNotThrow(() -> merge(next)).text("/attributes/enabled"))

@@ -48,10 +48,13 @@ import java.util.stream.Stream;
  * @param key with its latest version selected
  */
 public record PendingCertificate(KeyService keys, Key key, VersionDetails latest) {
-    /** With these, both parts of a new version can do nothing but sign their certificate until it is disabled. */
+    /** With these, both parts of a new version can do nothing but sign their certificate or its request. */
     public static final Attributes HELD = Attributes.builder()
             .put(AttributeType.VENDOR_START_TIME, KeyDates.NEVER)
             .build();
+
+    /** Ends the effect of {@link #HELD}. */
+    public static final KeyChange RELEASE = new KeyChange.SetState(KeyState.ACTIVE, "certified or enabled", 0);
 
     public static PendingCertificate of(KeyService keys, Key key) {
         Key.Version latest = key.versions().getLast();
@@ -64,7 +67,7 @@ public record PendingCertificate(KeyService keys, Key key, VersionDetails latest
     }
 
     /** The token checks the rights again. This check only keeps a key from being created without its certificate. */
-    public static void requirePossible(KeyService keys, String name, KeySpec spec) {
+    public static void requirePossible(KeyService keys, String name, KeySpec spec, boolean isDisabled) {
         if (spec.type().isSecret()) {
             throw Refusal.malformed("The key of a certificate must have the type RSA or EC.");
         }
@@ -74,6 +77,9 @@ public record PendingCertificate(KeyService keys, Key key, VersionDetails latest
                 .build();
         require(keys, Right.SIGN, key);
         require(keys, Right.DESTROY, key);
+        if (isDisabled) {
+            require(keys, Right.LIFECYCLE, key);
+        }
         Attributes certificate = Attributes.builder()
                 .put(ObjectClass.CERTIFICATE)
                 .put(AttributeType.TOKEN, true)
@@ -181,11 +187,12 @@ public record PendingCertificate(KeyService keys, Key key, VersionDetails latest
         store(certificate, List.of(), liveTarget(), completing(then));
     }
 
-    /** Returns the request, unless the caller cannot sign it. */
-    public Optional<byte[]> awaitAuthority(CertificateProfile profile, List<KeyChange> then) {
+    /** Returns the request, unless the version can sign it neither before the changes nor after them. */
+    public Optional<byte[]> awaitAuthority(CertificateProfile profile, boolean isDisabled, List<KeyChange> then) {
         Optional<byte[]> request = request(profile);
-        change(Stream.concat(releasing(), then.stream()).toList());
-        return request;
+        change(Stream.concat(releasing().filter(_ -> !isDisabled), then.stream())
+                .toList());
+        return request.or(() -> of(keys, keys.find(key.selected())).request(profile));
     }
 
     /**
@@ -238,9 +245,7 @@ public record PendingCertificate(KeyService keys, Key key, VersionDetails latest
     }
 
     private Stream<KeyChange> releasing() {
-        return latest.isHeldForCertificate()
-                ? Stream.of(new KeyChange.SetState(KeyState.ACTIVE, "has signed for its certificate", 0))
-                : Stream.empty();
+        return Stream.of(RELEASE).filter(_ -> latest.isHeldForCertificate());
     }
 
     /** Destroys a staged version that waits. A first version stays until its key is deleted. */
