@@ -23,6 +23,7 @@ from statistics import median
 
 FEW = 10
 FILL_CONNECTIONS = 24
+LOAD_CONNECTIONS = 16
 TIMEOUT_SECONDS = 60
 # PyKMIP reads every object for a Locate.
 SLOW_LOCATE_SECONDS = 15
@@ -239,22 +240,26 @@ def uncached_get(server, creator):
 
 
 def compare_targets(work, leader_port, follower_port, third_port, rounds, warm_up):
-    """Prints a line for each round: Create, and the first Get, here and at PyKMIP; then Get through a follower and the leader."""
+    """Prints a line for each round: Create, and the first Get, here and at PyKMIP; then Get through a follower and the
+    leader; then the first four again after a time of load. One client alone sends too few requests for Java's optimising
+    compiler."""
     leader, follower, third = (craton(f"{work}/kmip-targets", int(port), 0) for port in (leader_port, follower_port, third_port))
     third.unused_numbers = itertools.count()
     with contextlib.ExitStack() as cleanup:
         peer = pykmip(f"{work}/pykmip", FEW, cleanup)
 
-        def one_round():
-            return [*(server.measure(operation, 1) for operation in (CREATE, FIRST_GET) for server in (follower, peer)),
-                    *(uncached_get(server, third) for server in (follower, leader))]
+        def changes():
+            return [server.measure(operation, 1) for operation in (CREATE, FIRST_GET) for server in (follower, peer)]
 
         end = time.monotonic() + int(warm_up) / 2
         while time.monotonic() < end:
             follower.measure(FIRST_GET, 5)
             uncached_get(leader, third)
-        for _ in range(int(rounds)):
-            print(*one_round())
+        quiet = [changes() + [uncached_get(server, third) for server in (follower, leader)] for _ in range(int(rounds))]
+        with ThreadPoolExecutor(LOAD_CONNECTIONS) as threads:
+            list(threads.map(lambda _: follower.measure(FIRST_GET, int(warm_up)), range(LOAD_CONNECTIONS)))
+        for before in quiet:
+            print(*before, *changes())
 
 
 if __name__ == "__main__":

@@ -135,6 +135,10 @@ target_kmip() {
     ratio_row "KMIP: time for the first Get of a key" "%.1f ms" PyKMIP ≤ 1
     select_columns 5 6
     ratio_row "KMIP: Get of a key that is not cached, through a follower" "%.2f ms" "through the leader" ≤ 1.2
+    select_columns 7 8
+    ratio_row "KMIP: time for Create, after $warm_up s of load" "%.1f ms" PyKMIP ≤ 1
+    select_columns 9 10
+    ratio_row "KMIP: time for the first Get of a key, after that load" "%.1f ms" PyKMIP ≤ 1
 }
 
 target_restart() {
