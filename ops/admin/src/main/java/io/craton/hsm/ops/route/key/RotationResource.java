@@ -109,9 +109,9 @@ final class RotationResource {
                         Warning.Code.OLD_VERSION_IN_USE,
                         "Warning: applications use " + KeyWording.of(current) + " ("
                                 + KeyWording.list(applications)
-                                + "). After a rotation, a PKCS#11 program that finds the key by its label alone gets"
-                                + " the new version, and cannot decrypt, unwrap or derive its existing data. It must"
-                                + " also give the ID of the old version, or use the label "
+                                + "). After a rotation, a PKCS#11 program that finds the key by its"
+                                + " label alone gets the new version, and cannot decrypt, unwrap or derive its existing data."
+                                + " It must also give the ID of the old version, or use the label "
                                 + Wording.quote(key.name() + ".v" + current.number())
                                 + ". A KMIP product that locates the key by its name gets the new version too."
                                 + " Programs that use the other interfaces still decrypt their data."));
@@ -317,12 +317,12 @@ final class RotationResource {
                     .filter(it -> it.stage() != Key.Stage.PREVIOUS)
                     .filter(it -> it.state() == KeyState.SUSPENDED || it.state() == KeyState.PRE_ACTIVE)
                     .findFirst()
-                    .map(it -> Refusal.of(
-                            KeyRefusal.WRONG_STATE.fault(),
-                            KeyWording.capitalized(KeyWording.of(it)) + " is "
-                                    + it.state().word()
-                                    + ", which prevents the rotation. To activate it, use 'craton-admin key"
-                                    + " activate'."))
+                    .map(
+                            it -> Refusal.of(
+                                    KeyRefusal.WRONG_STATE.fault(),
+                                    KeyWording.capitalized(KeyWording.of(it)) + " is "
+                                            + it.state().word()
+                                            + ", which prevents the rotation. To activate it, use 'craton-admin key activate'."))
                     .orElse(refusal);
         }
     }
