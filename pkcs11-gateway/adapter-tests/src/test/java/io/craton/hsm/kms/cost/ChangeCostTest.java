@@ -31,99 +31,99 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ChangeCostTest {
     private static final String TABLE = """
-        # via  | change                       | messages | commits | revocations
-        NATIVE | create                       | 1        | 1       | 0
-        NATIVE | create a pair                | 1        | 1       | 0
-        NATIVE | create with an end           | 1        | 1       | 0
-        NATIVE | import                       | 1        | 1       | 0
-        NATIVE | rotate                       | 2        | 1       | 1
-        NATIVE | destroy                      | 1        | 1       | 1
-        NATIVE | destroy a version            | 1        | 1       | 1
-        NATIVE | write a secret               | 1        | 1       | 0
-        NATIVE | write a secret again         | 1        | 1       | 1
-        VAULT  | create                       | 1        | 1       | 0
-        VAULT  | create a pair                | 1        | 1       | 0
-        VAULT  | create with a schedule       | 1        | 1       | 0
-        VAULT  | rotate                       | 2        | 1       | 1
-        VAULT  | edit                         | 1        | 1       | 1
-        VAULT  | edit several settings        | 1        | 1       | 1
-        VAULT  | disable a version            | 1        | 1       | 1
-        VAULT  | destroy a version            | 1        | 1       | 1
-        VAULT  | destroy                      | 1        | 1       | 1
-        VAULT  | write a secret               | 1        | 1       | 0
-        VAULT  | write a secret again         | 1        | 1       | 1
-        VAULT  | write and trim a secret      | 1        | 1       | 1
-        VAULT  | edit a secret                | 1        | 1       | 1
-        VAULT  | disable a secret             | 1        | 1       | 1
-        VAULT  | destroy versions of a secret | 1        | 1       | 1
-        VAULT  | destroy a secret             | 1        | 1       | 1
-        AWS    | create                       | 1        | 1       | 0
-        AWS    | create a pair                | 1        | 1       | 0
-        AWS    | create without a name        | 1        | 1       | 0
-        AWS    | create without material      | 1        | 1       | 0
-        AWS    | rotate                       | 2        | 1       | 1
-        AWS    | edit                         | 1        | 1       | 1
-        AWS    | tag                          | 1        | 1       | 1
-        AWS    | schedule rotations           | 1        | 1       | 1
-        AWS    | create an alias              | 1        | 1       | 1
-        AWS    | destroy an alias             | 1        | 1       | 1
-        AWS    | disable                      | 1        | 1       | 1
-        AWS    | enable                       | 1        | 1       | 1
-        AWS    | destroy later                | 1        | 1       | 1
-        AWS    | cancel a destruction         | 1        | 1       | 1
-        AWS    | destroy the material         | 1        | 1       | 1
-        AZURE  | create                       | 1        | 1       | 0
-        AZURE  | create a pair                | 1        | 1       | 0
-        AZURE  | create disabled              | 1        | 1       | 1
-        AZURE  | import                       | 1        | 1       | 0
-        AZURE  | rotate                       | 2        | 1       | 1
-        AZURE  | edit                         | 1        | 1       | 1
-        AZURE  | schedule rotations           | 1        | 1       | 1
-        AZURE  | disable                      | 1        | 1       | 1
-        AZURE  | destroy later                | 1        | 1       | 1
-        AZURE  | cancel a destruction         | 1        | 1       | 1
-        AZURE  | destroy                      | 1        | 1       | 1
-        AZURE  | write a secret               | 1        | 1       | 0
-        AZURE  | write a secret again         | 1        | 1       | 1
-        AZURE  | write and trim a secret      | 1        | 1       | 1
-        AZURE  | write a disabled secret      | 1        | 1       | 1
-        AZURE  | disable a secret             | 1        | 1       | 1
-        AZURE  | destroy a secret later       | 1        | 1       | 1
-        AZURE  | destroy a secret             | 1        | 1       | 1
-        KMIP   | create                       | 1        | 1       | 0
-        KMIP   | create active                | 1        | 1       | 0
-        KMIP   | create a pair                | 1        | 1       | 0
-        KMIP   | import                       | 1        | 1       | 0
-        KMIP   | write a secret               | 1        | 1       | 0
-        KMIP   | get for the first time       | 2        | 1       | 0
-        # The calling node reads first: a wrapping key, the present value, or the attributes of KMIP.
-        VAULT  | import                       | 2        | 1       | 0
-        VAULT  | patch a secret               | 2        | 1       | 1
-        AWS    | import                       | 3        | 1       | 1
-        AZURE  | create again                 | 3        | 1       | 1
-        KMIP   | rotate                       | 3        | 1       | 1
-        KMIP   | edit                         | 2        | 1       | 1
-        KMIP   | enable                       | 2        | 1       | 1
-        KMIP   | disable                      | 2        | 1       | 1
-        KMIP   | destroy                      | 2        | 1       | 1
-        # These are refused. Some read the key to explain why.
-        NATIVE | create a taken name          | 1        | 0       | 0
-        NATIVE | rotate an old version        | 3        | 0       | 0
-        NATIVE | destroy another UID          | 1        | 0       | 0
-        NATIVE | write after an old version   | 1        | 0       | 0
-        VAULT  | rotate a missing key         | 2        | 0       | 0
-        VAULT  | destroy without permission   | 1        | 0       | 0
-        VAULT  | edit with one wrong setting  | 1        | 0       | 0
-        VAULT  | write after an old version   | 1        | 0       | 0
-        AWS    | create a taken name          | 1        | 0       | 0
-        AWS    | rotate a disabled key        | 2        | 0       | 0
-        AWS    | enable a deleted key         | 1        | 0       | 0
-        AZURE  | create a deleted name        | 3        | 0       | 0
-        AZURE  | destroy before deleting      | 1        | 0       | 0
-        AZURE  | write a deleted secret       | 1        | 0       | 0
-        KMIP   | create a taken name          | 2        | 0       | 0
-        KMIP   | destroy an active key        | 1        | 0       | 0
-        """;
+            # via  | change                       | messages | commits | revocations
+            NATIVE | create                       | 1        | 1       | 0
+            NATIVE | create a pair                | 1        | 1       | 0
+            NATIVE | create with an end           | 1        | 1       | 0
+            NATIVE | import                       | 1        | 1       | 0
+            NATIVE | rotate                       | 2        | 1       | 1
+            NATIVE | destroy                      | 1        | 1       | 1
+            NATIVE | destroy a version            | 1        | 1       | 1
+            NATIVE | write a secret               | 1        | 1       | 0
+            NATIVE | write a secret again         | 1        | 1       | 1
+            VAULT  | create                       | 1        | 1       | 0
+            VAULT  | create a pair                | 1        | 1       | 0
+            VAULT  | create with a schedule       | 1        | 1       | 0
+            VAULT  | rotate                       | 2        | 1       | 1
+            VAULT  | edit                         | 1        | 1       | 1
+            VAULT  | edit several settings        | 1        | 1       | 1
+            VAULT  | disable a version            | 1        | 1       | 1
+            VAULT  | destroy a version            | 1        | 1       | 1
+            VAULT  | destroy                      | 1        | 1       | 1
+            VAULT  | write a secret               | 1        | 1       | 0
+            VAULT  | write a secret again         | 1        | 1       | 1
+            VAULT  | write and trim a secret      | 1        | 1       | 1
+            VAULT  | edit a secret                | 1        | 1       | 1
+            VAULT  | disable a secret             | 1        | 1       | 1
+            VAULT  | destroy versions of a secret | 1        | 1       | 1
+            VAULT  | destroy a secret             | 1        | 1       | 1
+            AWS    | create                       | 1        | 1       | 0
+            AWS    | create a pair                | 1        | 1       | 0
+            AWS    | create without a name        | 1        | 1       | 0
+            AWS    | create without material      | 1        | 1       | 0
+            AWS    | rotate                       | 2        | 1       | 1
+            AWS    | edit                         | 1        | 1       | 1
+            AWS    | tag                          | 1        | 1       | 1
+            AWS    | schedule rotations           | 1        | 1       | 1
+            AWS    | create an alias              | 1        | 1       | 1
+            AWS    | destroy an alias             | 1        | 1       | 1
+            AWS    | disable                      | 1        | 1       | 1
+            AWS    | enable                       | 1        | 1       | 1
+            AWS    | destroy later                | 1        | 1       | 1
+            AWS    | cancel a destruction         | 1        | 1       | 1
+            AWS    | destroy the material         | 1        | 1       | 1
+            AZURE  | create                       | 1        | 1       | 0
+            AZURE  | create a pair                | 1        | 1       | 0
+            AZURE  | create disabled              | 1        | 1       | 1
+            AZURE  | import                       | 1        | 1       | 0
+            AZURE  | rotate                       | 2        | 1       | 1
+            AZURE  | edit                         | 1        | 1       | 1
+            AZURE  | schedule rotations           | 1        | 1       | 1
+            AZURE  | disable                      | 1        | 1       | 1
+            AZURE  | destroy later                | 1        | 1       | 1
+            AZURE  | cancel a destruction         | 1        | 1       | 1
+            AZURE  | destroy                      | 1        | 1       | 1
+            AZURE  | write a secret               | 1        | 1       | 0
+            AZURE  | write a secret again         | 1        | 1       | 1
+            AZURE  | write and trim a secret      | 1        | 1       | 1
+            AZURE  | write a disabled secret      | 1        | 1       | 1
+            AZURE  | disable a secret             | 1        | 1       | 1
+            AZURE  | destroy a secret later       | 1        | 1       | 1
+            AZURE  | destroy a secret             | 1        | 1       | 1
+            KMIP   | create                       | 1        | 1       | 0
+            KMIP   | create active                | 1        | 1       | 0
+            KMIP   | create a pair                | 1        | 1       | 0
+            KMIP   | import                       | 1        | 1       | 0
+            KMIP   | write a secret               | 1        | 1       | 0
+            KMIP   | get for the first time       | 2        | 1       | 0
+            # The calling node reads first: a wrapping key, the present value, or the attributes of KMIP.
+            VAULT  | import                       | 2        | 1       | 0
+            VAULT  | patch a secret               | 2        | 1       | 1
+            AWS    | import                       | 3        | 1       | 1
+            AZURE  | create again                 | 3        | 1       | 1
+            KMIP   | rotate                       | 3        | 1       | 1
+            KMIP   | edit                         | 2        | 1       | 1
+            KMIP   | enable                       | 2        | 1       | 1
+            KMIP   | disable                      | 2        | 1       | 1
+            KMIP   | destroy                      | 2        | 1       | 1
+            # These are refused. Some read the key to explain why.
+            NATIVE | create a taken name          | 1        | 0       | 0
+            NATIVE | rotate an old version        | 3        | 0       | 0
+            NATIVE | destroy another UID          | 1        | 0       | 0
+            NATIVE | write after an old version   | 1        | 0       | 0
+            VAULT  | rotate a missing key         | 2        | 0       | 0
+            VAULT  | destroy without permission   | 1        | 0       | 0
+            VAULT  | edit with one wrong setting  | 1        | 0       | 0
+            VAULT  | write after an old version   | 1        | 0       | 0
+            AWS    | create a taken name          | 1        | 0       | 0
+            AWS    | rotate a disabled key        | 2        | 0       | 0
+            AWS    | enable a deleted key         | 1        | 0       | 0
+            AZURE  | create a deleted name        | 3        | 0       | 0
+            AZURE  | destroy before deleting      | 1        | 0       | 0
+            AZURE  | write a deleted secret       | 1        | 0       | 0
+            KMIP   | create a taken name          | 2        | 0       | 0
+            KMIP   | destroy an active key        | 1        | 0       | 0
+            """;
 
     private static final String RIGHTS = " allow=use,export,create,destroy,lifecycle";
 

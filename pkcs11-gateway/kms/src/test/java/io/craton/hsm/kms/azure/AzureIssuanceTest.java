@@ -96,11 +96,10 @@ class AzureIssuanceTest {
     @Test
     void signsACertificateAsItsPolicySays() throws Exception {
         Reply created = create(SELF + """
-            ,'key_props':{'kty':'RSA-HSM','exportable':true},'secret_props':{'contentType':'application/x-pem-file'},
-            'x509_props':{'sans':{'dns_names':['example.com'],'upns':['me@example.com']},'validity_months':24,
-                'ekus':['1.3.6.1.5.5.7.3.3'],'key_usage':['digitalSignature','decipherOnly']},
-            'lifetime_actions':[{'trigger':{'days_before_expiry':90},'action':{'action_type':'AutoRenew'}}]\
-            """);
+                ,'key_props':{'kty':'RSA-HSM','exportable':true},'secret_props':{'contentType':'application/x-pem-file'},
+                'x509_props':{'sans':{'dns_names':['example.com'],'upns':['me@example.com']},'validity_months':24,
+                    'ekus':['1.3.6.1.5.5.7.3.3'],'key_usage':['digitalSignature','decipherOnly']},
+                'lifetime_actions':[{'trigger':{'days_before_expiry':90},'action':{'action_type':'AutoRenew'}}]""");
 
         assertThat(created.response().status()).isEqualTo(202);
         assertThat(created.text("/status")).isEqualTo("inProgress");

@@ -121,8 +121,7 @@ public final class VersionedSecrets {
         });
         if (!isComplete) {
             throw Refusal.conflict(
-                    "The token has too many keys and secrets for one list. List a longer path, or use the native API,"
-                            + " which has pages.");
+                    "The token has too many keys and secrets for one list. List a longer path, or use the native API, which has pages.");
         }
     }
 
@@ -269,9 +268,9 @@ public final class VersionedSecrets {
     public Refusal unreadable(Key.Version version) {
         String subject = "Version " + version.number() + " of the secret";
         if (!SecretVersion.of(version).existsAt(keys.time().instant())) {
-            return Refusal.conflict(subject
-                    + " has no value, or is deleted. An application can bring back a deleted version with"
-                    + " \"vault kv undelete\".");
+            return Refusal.conflict(
+                    subject
+                            + " has no value, or is deleted. An application can bring back a deleted version with \"vault kv undelete\".");
         }
         if (ObjectRules.isWithheldData(token.object(version.handle()).attributes())) {
             return Refusal.conflict(subject + " is sensitive or not extractable, so nobody can read it.");

@@ -229,8 +229,7 @@ public final class VersionOperation {
                             + (subkey == SubkeyUse.NONE
                                     ? " cannot " + KeyWording.word(operation) + " with " + scheme.mechanism()
                                             + ": its device or this node does not offer that."
-                                    : " is in a device, which derives no HMAC key from it. Use a key of the type"
-                                            + " hmac."));
+                                    : " is in a device, which derives no HMAC key from it. Use a key of the type hmac."));
         }
         return switch (fault) {
             case KEY_FUNCTION_NOT_PERMITTED -> {
@@ -271,8 +270,7 @@ public final class VersionOperation {
             case WRAPPED_KEY_INVALID, WRAPPED_KEY_LEN_RANGE ->
                 Refusal.of(
                         Fault.WRAPPED_KEY_INVALID,
-                        "The wrapped key or ciphertext is damaged, is of another type, or was made with another key or"
-                                + " version.");
+                        "The wrapped key or ciphertext is damaged, is of another type, or was made with another key or version.");
             default -> token.explained(refused, call);
         };
     }
