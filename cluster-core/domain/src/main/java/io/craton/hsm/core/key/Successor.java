@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.lifecycle.KeyDates;
+import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -28,6 +29,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -66,11 +68,20 @@ public record Successor(Mechanism mechanism, Attributes key, Attributes publicKe
             return Optional.empty();
         }
         KeyType type = key.keyType().orElseThrow();
+        // The wait for a certificate concerns one version.
+        boolean isHeld = VersionDetails.isHeldForCertificate(key, KeyValidity.of(key));
+        UnaryOperator<Attributes> next = part -> template(
+                isHeld
+                        ? part.toBuilder()
+                                .remove(AttributeType.VENDOR_START_TIME)
+                                .build()
+                        : part,
+                id);
         return generatorOf(type)
                 .map(mechanism -> new Successor(
                         mechanism,
-                        template(key, id),
-                        type.isSecret() ? Attributes.NONE : template(publicKey.orElseGet(() -> publicHalf(key)), id)));
+                        next.apply(key),
+                        type.isSecret() ? Attributes.NONE : next.apply(publicKey.orElseGet(() -> publicHalf(key)))));
     }
 
     public static Attributes withoutSize(Attributes template) {

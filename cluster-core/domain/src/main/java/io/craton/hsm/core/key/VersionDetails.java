@@ -64,8 +64,11 @@ public record VersionDetails(Key.Version version) {
     /** Whether it was created as the disabled key of a certificate, and still has to sign that or its request. */
     public boolean isHeldForCertificate() {
         return version.main().isKey()
-                && !contentType().isEmpty()
-                && version.status().validity().awaitsActivation();
+                && isHeldForCertificate(attributes(), version.status().validity());
+    }
+
+    static boolean isHeldForCertificate(Attributes key, KeyValidity validity) {
+        return !key.text(AttributeType.VENDOR_CONTENT_TYPE).isEmpty() && validity.awaitsActivation();
     }
 
     /** The start of what both the constraints and the dates of the state allow. */

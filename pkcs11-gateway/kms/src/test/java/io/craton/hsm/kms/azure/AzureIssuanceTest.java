@@ -269,6 +269,23 @@ class AzureIssuanceTest {
     }
 
     @Test
+    void rotatesTheKeyOfADisabledCertificateThatWaitsToAUsableVersion() {
+        createDisabled(UNKNOWN).id();
+
+        client.send("POST /keys/www/rotate").id();
+
+        assertThat(stored().versions()).map(Key.Version::state).containsExactly(KeyState.PRE_ACTIVE, KeyState.ACTIVE);
+        byte[] signature = sign().bytes("/value");
+        assertThat(client.send(
+                                "POST " + latestKey() + "/verify",
+                                "{'alg':'ES256','digest':'%s','value':'%s'}",
+                                new byte[32],
+                                signature)
+                        .text("/value"))
+                .isEqualTo("true");
+    }
+
+    @Test
     void enablesACertificateThatStillWaitsForItsMerge() throws Exception {
         createDisabled(UNKNOWN).id();
         enable();
