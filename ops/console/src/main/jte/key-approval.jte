@@ -26,6 +26,8 @@
           @template.ui.field(label = "Period", name = "period", value = "1h", hint = "For example 30m or 1h. It starts with the last approval.")
         </div>
         @template.ui.field(label = "Digests (optional)", name = "digests", hint = "The SHA-256 of each file that may be signed. Leave it empty for any data.")
+        @template.ui.field(label = "Mechanism (optional)", name = "mechanism",
+            hint = "For example AES_CBC_PAD. Without one, only authenticated modes may encrypt and decrypt.")
         @template.ui.field(label = "Reason", name = "reason", required = true)
       `)
       @if(!shown.needsApproval())

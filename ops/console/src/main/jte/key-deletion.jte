@@ -10,8 +10,8 @@
 @elseif(frame.may(AdminOperation.KEY_DELETION_SET))
   @template.ui.confirm(frame = frame, label = "Schedule deletion", about = "of " + KeyFormat.label(shown.entry()),
       action = shown.forms() + "/schedule-deletion",
-      loss = "All versions of this key will be destroyed, with their public keys and certificates."
-          + " Until then the key stays usable, and you can cancel the deletion.",
+      loss = "All versions of this key will be destroyed, with their public keys, certificates and copies."
+          + " Until then it only decrypts and verifies, and you can cancel the deletion.",
       cli = "craton-admin key deletion schedule" + shown.selection() + " --after 30d", content = @`
     @template.ui.field(label = "Waiting period", name = "after", value = "30d", pattern = "[0-9]+[dhms]", required = true, hint = "For example 12h or 30d.")
   `)

@@ -33,7 +33,9 @@
   @template.ui.field(label = "Tags (optional)", name = "tags", hint = TagNotation.HINT)
   @template.ui.field(label = "ID (optional)", name = "id", pattern = "([0-9a-fA-F]{2})*", hint = "Hexadecimal. The key gets a random ID if you leave it empty.")
   @template.ui.check(label = "Extractable", name = "extractable", hint = "The key can be wrapped and transferred to other tokens.")
-  @template.ui.check(label = "Bound to its usage", name = "bound", hint = "The key allows only the mechanisms of its usage, such as AES-GCM.")
+  @template.ui.select(label = "Mechanisms", name = "bound",
+      options = java.util.List.of("", "Bound if the key only encrypts", "true", "Bound to its usage", "false", "All, also modes such as AES-CBC"),
+      hint = "A bound key allows only the standard mechanisms of its usage, such as AES-GCM. You cannot change this later.")
 `)
 @if(frame.may(AdminOperation.KEY_IMPORT))
   @template.ui.dialog(frame = frame, label = "Import", title = "Import a key or certificate", action = "/slots/" + slot + "/import",

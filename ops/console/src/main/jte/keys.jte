@@ -21,6 +21,7 @@
 @template.layout(frame = frame, lead = (loggedIn ? "The keys" : "Only the public objects") + " of token " + found.token() + ".", actions = @`
   @if(loggedIn)
     @template.key-dialogs(frame = frame, slot = slot, token = CommandLines.token(found.token(), slot))
+    <a class="button quiet" href="/slots/${slot}/deleted-keys">Deleted keys</a>
   @endif
   <a class="button quiet" href="/slots/${slot}/transfer">Transfer</a>
   @if(isOpened)

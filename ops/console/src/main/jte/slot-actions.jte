@@ -37,6 +37,11 @@
             checked = row.token().policy().allow().contains(exemption.word()))
       @endfor
     `)
+    @template.ui.dialog(frame = frame, label = "Keep deleted keys", submit = "Save", action = path + "/retention",
+        cli = row.cli("token policy") + " --keep-deleted DAYS", content = @`
+      @template.ui.field(label = "Days", name = "days", type = "number", value = String.valueOf(row.token().policy().keepDeletedDays()), required = true,
+          hint = "0 to 90. For this long, operators can bring back a deleted key. Less than 7 needs a second person.")
+    `)
     @template.ui.dialog(frame = frame, label = "Set user PIN", action = path + "/user-pin", cli = row.cli("pin reset"), content = @`
       <p>The current user PIN stops working. This also unlocks the user PIN.</p>
       @template.ui.field(label = "SO PIN", name = "soPin", type = "password", required = true)

@@ -30,6 +30,7 @@
         @template.ui.fact(name = "Contents", value = token.contentsInWords())
         @template.ui.fact(name = "Keys kept in", value = token.device() == null ? "the cluster (software)" : "device " + token.device().name())
         @template.ui.fact(name = "Policy", value = token.policy().words())
+        @template.ui.fact(name = "Deleted keys", value = token.policy().retentionInWords())
         @template.ui.fact(name = "HSS and XMSS signing", value = Map.of("true", "on", "false", "off").getOrDefault(statefulSigning, "unknown"))
         @template.ui.fact(name = "Sessions", content = @`<a href="/sessions?slot=${row.slot()}">${Format.count(token.sessions())} open</a>`)
       </dl>

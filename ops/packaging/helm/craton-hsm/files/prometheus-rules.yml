@@ -290,6 +290,14 @@ groups:
           summary: "A key is near its usage limit or blocked: {{ $labels.subject }}"
           description: "Run 'craton-admin key limit show'. Replace the key, or raise its limit."
           runbook: docs/operate/alerts/README.md#key-usage-limit
+      - alert: CratonPreviousVersionInUse
+        expr: craton:alert_start_timestamp_seconds:min{id="previous-version-in-use"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A program still signs or encrypts with a previous version: {{ $labels.subject }}"
+          description: "Reload or reconfigure the program, so that it uses the current version of the key."
+          runbook: docs/operate/alerts/README.md#previous-version-in-use
       - alert: CratonPlainKeyFile
         expr: craton:alert_start_timestamp_seconds:min{id="plain-key-file"}
         for: 5m

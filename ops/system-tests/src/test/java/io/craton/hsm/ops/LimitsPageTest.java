@@ -42,8 +42,9 @@ class LimitsPageTest {
             | Size of an attribute, or of a value that you store through PKCS#11 | {core.object.ObjectLimits.MAX_VALUE_BYTES} |
             | Attributes in a template | {core.object.ObjectLimits.MAX_ATTRIBUTES} |
             | Keys of a token that have or had usage limits | {core.limit.LimitLedger.MAX_KEYS} |
-            | Destroyed keys whose state a token remembers, besides those that were copied | {core.lifecycle.KeyStates.MAX_DESTROYED} |
-            | Keys of a token that were copied, including destroyed ones whose state it remembers | {core.lifecycle.DuplicatedKeys.MAX_COPIED} |
+            | Destroyed keys whose state a token remembers | {core.lifecycle.KeyStates.MAX_DESTROYED} |
+            | Copies of one key in a token | {core.lifecycle.DuplicatedKeys.MAX_COPIES} |
+            | Deleted objects that a token keeps for one application, for each of three lifetimes: under a minute, an hour and a day | {core.key.DeletedKeys.MAX_QUEUED}, with at most {core.key.DeletedKeys.MAX_QUEUED_BYTES} |
             | Objects in a token whose key list can be sorted | {keys.KeyService.MAX_LISTED} |
 
             ## Lengths of messages

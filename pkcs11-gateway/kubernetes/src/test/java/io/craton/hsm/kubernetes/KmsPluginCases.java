@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.limit.LimitChange;
@@ -44,10 +45,10 @@ abstract class KmsPluginCases {
         KmsPlugin plugin = plugin("rotated");
         EncryptedSeed first = ask(plugin::encrypt, SEED);
 
-        Key staged = token.keys().rotation().rotate(key, Duration.ZERO, Staging.ALWAYS);
+        Key staged = token.keys().rotation().rotate(key, Overlap.of(Duration.ZERO), Staging.ALWAYS);
         assertThat(keyId(plugin)).isEqualTo(first.getKeyId()).isEqualTo(keyId(plugin("rotated")));
 
-        token.keys().rotation().complete(staged, Duration.ZERO, false);
+        token.keys().rotation().complete(staged, Overlap.of(Duration.ZERO), false);
         assertThat(keyId(plugin))
                 .startsWith("v2-")
                 .isEqualTo(ask(plugin::encrypt, SEED).getKeyId());

@@ -12,6 +12,7 @@ import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jwt.SignedJWT;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -73,11 +74,11 @@ abstract class TokenSignerCases {
         TokenSigner signer = signer("issuer");
         String first = verified(signer).getKeyID();
 
-        key = token.keys().rotation().rotate(key, Duration.ZERO, Staging.ALWAYS);
+        key = token.keys().rotation().rotate(key, Overlap.of(Duration.ZERO), Staging.ALWAYS);
         Set<String> announced = published(signer).keySet();
         assertThat(verified(signer).getKeyID()).isEqualTo(first);
 
-        key = token.keys().rotation().complete(key, Duration.ZERO, false);
+        key = token.keys().rotation().complete(key, Overlap.of(Duration.ZERO), false);
         String second = verified(signer).getKeyID();
         assertThat(published(signer).keySet()).isEqualTo(announced).containsExactlyInAnyOrder(first, second);
 

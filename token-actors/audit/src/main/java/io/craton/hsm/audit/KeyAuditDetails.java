@@ -289,6 +289,11 @@ final class KeyAuditDetails {
             case KeyChange.Destroy it -> AuditAction.of("DestroyKey", detail("all_versions", it.allVersions()));
             case KeyChange.SetAttributes it ->
                 AuditAction.of(SET_ATTRIBUTES, RequestAuditDetails.set(Template.of(it.changes())));
+            case KeyChange.Undelete it ->
+                AuditAction.of("UndeleteKey")
+                        .with(it.name().map(name -> detail("new_name", name)).stream()
+                                .toList());
+            case KeyChange.Erase _ -> AuditAction.of("PurgeKey");
             case KeyChange.MarkFetched _ -> AuditAction.of("MarkFetched");
             case KeyChange.DestroyObject _ -> AuditAction.of(DESTROY_OBJECT);
             case KeyChange.DestroyIfDue _, KeyChange.Purge _ ->

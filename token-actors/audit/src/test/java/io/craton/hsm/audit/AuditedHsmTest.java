@@ -41,6 +41,7 @@ import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
@@ -113,6 +114,7 @@ class AuditedHsmTest {
             KeyRequest.LookUp.class,
             KeyRequest.ReadState.class,
             KeyRequest.ReadLimits.class,
+            KeyRequest.ListDeleted.class,
             KeyRequest.ListDue.class);
 
     private static final ApplicationId APPLICATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
@@ -216,6 +218,7 @@ class AuditedHsmTest {
                 Map.entry(SessionHandle.class, SESSION),
                 Map.entry(ObjectHandle.class, object),
                 Map.entry(HandleIndex.Entry.class, HandleIndex.Entry.START),
+                Map.entry(KeyGroup.class, KeyGroup.ALL),
                 Map.entry(Role.class, Role.USER),
                 Map.entry(KeyQuestion.class, new KeyQuestion.Find(KeySelector.name("web"))),
                 Map.entry(AccessPolicy.class, AccessPolicy.NONE),

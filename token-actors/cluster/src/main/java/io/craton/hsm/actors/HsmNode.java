@@ -36,6 +36,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.token.TokenConversion;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.custody.SoftwareCustodian;
@@ -125,7 +126,9 @@ public final class HsmNode implements AutoCloseable {
             MinorityPolicy minority,
             InstantSource clock,
             Predicate<Feature> mayUse,
-            Devices devices) {
+            Devices devices,
+            TokenConversion conversion,
+            boolean erasesAtOnce) {
         ClusterClock time = ClusterClock.start(system, consensus, clock);
         CryptoDispatcher dispatcher = CryptoDispatcher.of(cryptoThreads);
         BooleanSupplier isOperational =
@@ -151,7 +154,9 @@ public final class HsmNode implements AutoCloseable {
                 time,
                 runs,
                 mayUse,
-                isOperational);
+                isOperational,
+                conversion,
+                erasesAtOnce);
         Shards<TokenMessage> shards = Shards.start(
                 system,
                 consensus,

@@ -13,11 +13,13 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.Availability;
 import io.craton.hsm.core.key.AvailabilityRules;
+import io.craton.hsm.core.key.DeletedPage;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
@@ -134,6 +136,10 @@ public final class KeyService {
         return token.label();
     }
 
+    public int keepDeletedDays() {
+        return token.keepDeletedDays();
+    }
+
     /** The token applies it to every request itself. */
     public TokenPolicy tokenPolicy() {
         return token.view().policy();
@@ -229,7 +235,21 @@ public final class KeyService {
 
     /** One page of {@link #list}, after the handle that the previous page has reached. */
     public KeyPage page(String search, ObjectHandle after, int limit) {
-        return access.page(search, after, limit);
+        return access.page(KeyGroup.ALL, search, after, limit);
+    }
+
+    /** The same for the keys of a group. */
+    public KeyPage page(KeyGroup group, ObjectHandle after, int limit) {
+        return access.page(group, "", after, limit);
+    }
+
+    /**
+     * Passes on every key of a group.
+     *
+     * @throws Refusal if the time for a scan ends first
+     */
+    public void forEach(KeyGroup group, Consumer<Key> each) {
+        access.forEach(group, each);
     }
 
     /** Reads pages from the start while {@code wantsMore} accepts them and time is left. Returns the last one read. */
@@ -305,6 +325,11 @@ public final class KeyService {
      */
     public List<ObjectHandle> destroy(Key key, boolean allVersions) {
         return access.send(key.selected(), new KeyChange.Destroy(allVersions)).objects();
+    }
+
+    /** Reads what operators can bring back, until they want no more or the time for a scan is over. Returns the last page. */
+    public DeletedPage deleted(Optional<String> name, ObjectHandle after, Predicate<DeletedPage> wantsMore) {
+        return token.scan(after, from -> token.ask(new KeyRequest.ListDeleted(token.scope(), name, from)), wantsMore);
     }
 
     /** @throws Refusal unless {@link #destroyObjects} could destroy all of them */

@@ -20,6 +20,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.Obstacle;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -125,7 +126,7 @@ final class AvailabilityTest {
             Key key = keys().find(first);
             switch (restriction) {
                 case ROTATED -> {
-                    keys().rotation().rotate(key, Duration.ofMillis(1), Staging.IF_NEEDED);
+                    keys().rotation().rotate(key, Overlap.of(Duration.ofMillis(1)), Staging.IF_NEEDED);
                     await().pollInterval(Duration.ofMillis(5))
                             .until(() -> keys().find(first).selectedVersion().state() == KeyState.DEACTIVATED);
                 }
@@ -154,7 +155,7 @@ final class AvailabilityTest {
         }
 
         private Key rotated(Key key) {
-            return keys().rotation().rotate(key, Duration.ofDays(1), Staging.IF_NEEDED);
+            return keys().rotation().rotate(key, Overlap.of(Duration.ofDays(1)), Staging.IF_NEEDED);
         }
 
         private void limit(Key.Part part, LimitedOperation operation, long total, long used) {
@@ -246,7 +247,8 @@ final class AvailabilityTest {
 
     @Test
     void callsAKeyDecryptOnlyIfOnlyAnEarlierVersionWorks() {
-        Key rotated = keys().rotation().rotate(token.generate("data", "aes"), Duration.ofDays(1), Staging.IF_NEEDED);
+        Key rotated = keys().rotation()
+                .rotate(token.generate("data", "aes"), Overlap.of(Duration.ofDays(1)), Staging.IF_NEEDED);
 
         Key key = keys().states().setHold(rotated.selecting(rotated.current()), KeyHold.VERSION, true);
 

@@ -27,6 +27,7 @@ import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
@@ -151,12 +152,12 @@ class ConstraintsTest {
     }
 
     @Test
-    void keepsACopyExpiredAfterItsOriginalIsDestroyed() {
+    void stopsACopyWithItsDestroyedOriginal() {
         Key key = generate();
         ObjectHandle copy = copy(key);
-        keys.destroy(edit(key, EXPIRED), true);
+        keys.destroy(key, true);
 
-        assertViolates(() -> encrypt(copy), KeyRule.KEY_OUTSIDE_PERIOD);
+        assertViolates(() -> encrypt(copy), KeyRule.KEY_DISABLED);
     }
 
     @Test
@@ -164,7 +165,8 @@ class ConstraintsTest {
         Key key = generate(
                 new KeyEdit.PermittedOperations(List.of(Operation.DECRYPT)),
                 new KeyEdit.VersionLifetime(WEEK.toMillis()));
-        Key.Version next = keys.rotation().rotate(key, WEEK, Staging.NEVER).current();
+        Key.Version next =
+                keys.rotation().rotate(key, Overlap.of(WEEK), Staging.NEVER).current();
 
         assertViolates(() -> encrypt(key.selected()), KeyRule.OPERATION_NOT_PERMITTED);
         assertViolates(() -> encrypt(next.handle()), KeyRule.OPERATION_NOT_PERMITTED);
@@ -175,7 +177,7 @@ class ConstraintsTest {
     void stopsTheVersionsBelowEachMinimum() {
         Key first = generate();
         byte[] ciphertext = encrypt(first.selected());
-        Key key = keys.rotation().rotate(first, WEEK, Staging.NEVER);
+        Key key = keys.rotation().rotate(first, Overlap.of(WEEK), Staging.NEVER);
 
         edit(key, new KeyEdit.MinEncryptionVersion(2));
         assertViolates(() -> encrypt(first.selected()), KeyRule.BELOW_MINIMUM_VERSION);
@@ -262,7 +264,7 @@ class ConstraintsTest {
     void generatesNoVersionOfAKeyThatIsOnlyImported() {
         Key key = generate(new KeyEdit.ImportOnly(true));
 
-        assertViolates(() -> keys.rotation().rotate(key, WEEK, Staging.NEVER), KeyRefusal.IMPORT_ONLY);
+        assertViolates(() -> keys.rotation().rotate(key, Overlap.of(WEEK), Staging.NEVER), KeyRefusal.IMPORT_ONLY);
         assertViolates(
                 () -> keys.change(
                         KeyTarget.of(key),
@@ -322,7 +324,7 @@ class ConstraintsTest {
     @Test
     void letsNoApplicationEndTheSuspensionOfAnOperator() {
         Key first = generate();
-        keys.rotation().rotate(first, WEEK, Staging.NEVER);
+        keys.rotation().rotate(first, Overlap.of(WEEK), Staging.NEVER);
         Key key = edit(first, new KeyEdit.MinEncryptionVersion(2));
         keys.states().set(key, KeyState.SUSPENDED, "The application's own");
         change(OPERATOR, key, new KeyChange.SetState(KeyState.SUSPENDED, "Incident", 0));

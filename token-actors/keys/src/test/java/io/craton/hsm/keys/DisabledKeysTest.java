@@ -19,6 +19,7 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -54,7 +55,7 @@ class DisabledKeysTest {
         use = token.at("n2").operations();
         Key first = token.generate("k", "aes-256", KeyPurpose.ENCRYPT);
         ofFirstVersion = bytes(use.encrypt("k", DATA, DATA));
-        keys.rotation().rotate(first, Duration.ZERO, Staging.NEVER);
+        keys.rotation().rotate(first, Overlap.of(Duration.ZERO), Staging.NEVER);
         key = use.key("k");
         assertThat(decrypt()).isEqualTo(DATA);
     }
@@ -69,7 +70,7 @@ class DisabledKeysTest {
     }
 
     private Key rotate() {
-        return keys.rotation().rotate(key, WEEK, Staging.NEVER);
+        return keys.rotation().rotate(key, Overlap.of(WEEK), Staging.NEVER);
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
@@ -132,7 +133,8 @@ class KeyCommandsTest {
 
     @Test
     void theLabelOfAVersionAndTheNameOfASecretAreNoNamesOfKeys() {
-        keys.rotation().rotate(token.generate("k", "aes-256", KeyPurpose.ENCRYPT), Duration.ZERO, Staging.NEVER);
+        keys.rotation()
+                .rotate(token.generate("k", "aes-256", KeyPurpose.ENCRYPT), Overlap.of(Duration.ZERO), Staging.NEVER);
         put(keys, "value");
 
         assertThat(keys.changeIfPresent(named("k.v1"), new KeyChange.Destroy(true)))

@@ -14,6 +14,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.mechanism.Hash;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -186,7 +187,7 @@ class KeyEstablishmentTest {
                 .isEqualTo(jdk.key().getEncoded());
 
         SharedSecret own = exchange.encapsulate("kem");
-        token.at("n1").rotation().rotate(key, Duration.ZERO, Staging.NEVER);
+        token.at("n1").rotation().rotate(key, Overlap.of(Duration.ZERO), Staging.NEVER);
         assertThat(exchange.decapsulate("kem", own.version(), own.ciphertext().toByteArray())
                         .secret())
                 .isEqualTo(own.secret());

@@ -10,6 +10,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyPurpose;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.keys.use.KeyOperations;
@@ -55,7 +56,7 @@ class KeyFormatsTest {
     @Test
     void signsInDerWithAChosenVersion() throws GeneralSecurityException {
         Key first = token.generate("web", "ec-p-521");
-        Key rotated = keys.rotation().rotate(first, Duration.ofHours(1), Staging.NEVER);
+        Key rotated = keys.rotation().rotate(first, Overlap.of(Duration.ofHours(1)), Staging.NEVER);
         KeyOperations use = keys.operations().using(DER);
 
         Result old = use.withVersion(1).sign("web", DATA);

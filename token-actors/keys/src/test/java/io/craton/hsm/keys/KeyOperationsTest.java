@@ -23,6 +23,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
@@ -156,7 +157,7 @@ class KeyOperationsTest {
         assertThat(jdk.doFinal(old, 12, old.length - 12)).isEqualTo(MESSAGE);
         assertThat(bytes(use.encrypt("data", MESSAGE, CONTEXT))).isNotEqualTo(old);
 
-        keys.rotation().rotate(key, Duration.ZERO, Staging.NEVER);
+        keys.rotation().rotate(key, Overlap.of(Duration.ZERO), Staging.NEVER);
 
         byte[] longest = new byte[KeyOperations.MAX_DATA_BYTES];
         byte[] context = new byte[KeyOperations.MAX_ASSOCIATED_BYTES];
@@ -201,7 +202,7 @@ class KeyOperationsTest {
             @Override
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
                 if (request instanceof HsmRequest.Sign it && it.use().key().equals(first.selected())) {
-                    keys.rotation().rotate(first, Duration.ZERO, Staging.NEVER);
+                    keys.rotation().rotate(first, Overlap.of(Duration.ZERO), Staging.NEVER);
                 }
                 return next.ask(call, request);
             }

@@ -28,6 +28,7 @@ import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.ObjectPage;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -98,12 +99,12 @@ class KeyServiceTest {
     @Test
     void createsAKeyAndRotatesAVersionOnlyOnceWhenARequestIsRepeated() {
         Key key = keys.generate("data", KeySpec.named("aes"), KeyProperties.DEFAULT);
-        keys.rotation().rotate(key, Duration.ZERO, Staging.NEVER);
+        keys.rotation().rotate(key, Overlap.of(Duration.ZERO), Staging.NEVER);
 
         assertThat(refusal(() -> keys.generate("data", KeySpec.named("aes"), KeyProperties.DEFAULT))
                         .kind())
                 .isEqualTo(ProblemKind.NAME_TAKEN);
-        assertThat(refusal(() -> keys.rotation().rotate(key, Duration.ZERO, Staging.NEVER))
+        assertThat(refusal(() -> keys.rotation().rotate(key, Overlap.of(Duration.ZERO), Staging.NEVER))
                         .kind())
                 .isEqualTo(ProblemKind.CONFLICT);
         assertThat(keys.find(KeySelector.name("data")).versions()).hasSize(2);
@@ -115,7 +116,9 @@ class KeyServiceTest {
         KeyProperties derives = KeyProperties.DEFAULT.withPurposes(Set.of(KeyPurpose.DERIVE));
         try (SuppliedKey first = pkcs8(KeyPairGenerator.getInstance("EC").generateKeyPair());
                 SuppliedKey second = pkcs8(next)) {
-            keys.rotation().addVersion(keys.importKey("ecdh", first, derives), second, Duration.ZERO, Staging.NEVER);
+            keys.rotation()
+                    .addVersion(
+                            keys.importKey("ecdh", first, derives), second, Overlap.of(Duration.ZERO), Staging.NEVER);
         }
 
         Key.Version current = keys.find(KeySelector.name("ecdh")).current();
@@ -134,10 +137,10 @@ class KeyServiceTest {
                         SuppliedKey.ofSecretKey(KeyType.AES, hsm.secrets().take(new byte[32]));
                 SuppliedKey other =
                         SuppliedKey.ofSecretKey(KeyType.HKDF, hsm.secrets().take(new byte[32]))) {
-            refusal(() -> keys.rotation().addVersion(key, other, Duration.ZERO, Staging.NEVER));
+            refusal(() -> keys.rotation().addVersion(key, other, Overlap.of(Duration.ZERO), Staging.NEVER));
 
             assertThat(keys.rotation()
-                            .addVersion(key, aes, Duration.ZERO, Staging.NEVER)
+                            .addVersion(key, aes, Overlap.of(Duration.ZERO), Staging.NEVER)
                             .versions())
                     .hasSize(2);
         }
@@ -170,7 +173,7 @@ class KeyServiceTest {
 
         assertThat(shop.lookUp(KeySelector.name("hidden"))).isEmpty();
         assertThat(shop.list("").keys()).extracting(Key::name).doesNotContain("hidden");
-        refusal(() -> shop.rotation().rotate(key, Duration.ZERO, Staging.NEVER));
+        refusal(() -> shop.rotation().rotate(key, Overlap.of(Duration.ZERO), Staging.NEVER));
         refusal(() -> shop.states().set(key, KeyState.SUSPENDED, "test"));
         refusal(() -> shop.scheduleDeletion(key, Duration.ofDays(7)));
         refusal(() -> shop.destroy(key, true));

@@ -10,6 +10,7 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -108,7 +109,7 @@ class ManagedObjectsTest {
     void passesTheOwnerAndOnlyTheInheritedMetadataToTheNextVersion() {
         token.at("n2", "spare", "owner=nas allow=use,lifecycle")
                 .rotation()
-                .rotate(waiting.key(), Duration.ZERO, Staging.NEVER);
+                .rotate(waiting.key(), Overlap.of(Duration.ZERO), Staging.NEVER);
 
         assertThat(objects.search("tape"))
                 .map(it -> List.of(it.metadata().inherited(), it.metadata().own()))

@@ -25,6 +25,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
@@ -223,7 +224,7 @@ class SubkeyUseTest {
     void keepsAnImportedHmacKeyForItsVersionOnly() {
         byte[] supplied = utf8("0123456789abcdef0123456789abcdef");
         Key key = importWith(supplied);
-        Key rotated = keys.rotation().rotate(key, Duration.ZERO, Staging.NEVER);
+        Key rotated = keys.rotation().rotate(key, Overlap.of(Duration.ZERO), Staging.NEVER);
 
         assertThat(hmacKey(key)).isEqualTo(supplied);
         assertThat(hmacKey(rotated)).isNotEqualTo(supplied);

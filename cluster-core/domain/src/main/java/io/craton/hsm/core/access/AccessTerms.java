@@ -3,6 +3,7 @@ package io.craton.hsm.core.access;
 import io.craton.hsm.core.PastedSecrets;
 import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import java.time.Duration;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param rights some of {@link Right#USE}
  * @param periodMillis counts from the last approval
  * @param digests each a {@link SignedDigest}; empty for any data. With digests, the right allows only signatures.
- * @param mechanism present only if a refused call has made the request
+ * @param mechanism the only one that is allowed; without one, data is encrypted and decrypted only in authenticated modes
  * @param reason the requester's own words, which nobody has checked
  */
 public record AccessTerms(
@@ -85,6 +87,28 @@ public record AccessTerms(
                 reason);
     }
 
+    /** @param name of a mechanism, with or without {@code CKM_}; null or blank to name none */
+    public AccessTerms onlyWith(@Nullable String name) {
+        if (name == null || name.isBlank()) {
+            return this;
+        }
+        String wanted = name.strip().toUpperCase(Locale.ROOT).replace('-', '_').replaceFirst("^CKM_", "");
+        Optional<Mechanism> named = Stream.of(Mechanism.values())
+                .filter(it -> it.name().equals(wanted))
+                .findFirst();
+        require(
+                named.isPresent(),
+                "The mechanism is not known. Name it as PKCS#11 does, such as AES_CBC_PAD or RSA_PKCS.");
+        Set<Right> needed = EnumSet.copyOf(rights);
+        // In these modes, either direction does the work of both, so a call needs both rights.
+        if (ciphers()
+                && named.filter(it -> it.accepts(KeyType.AES) && !it.algorithm().isAuthenticated())
+                        .isPresent()) {
+            needed.addAll(Set.of(Right.ENCRYPT, Right.DECRYPT));
+        }
+        return new AccessTerms(needed, uses, periodMillis, digests, named, reason);
+    }
+
     /** The terms that allow exactly one call. A signature in several parts has no digest until it ends. */
     public static AccessTerms ofCall(Set<Right> rights, Mechanism mechanism, Optional<String> digest) {
         return new AccessTerms(
@@ -93,7 +117,7 @@ public record AccessTerms(
 
     /** Whether these are the terms {@link #ofCall}. */
     public boolean areOfCall() {
-        return mechanism.isPresent();
+        return mechanism.isPresent() && reason.isEmpty();
     }
 
     /** Whether a right with these terms allows a call, whose terms are {@link #ofCall}. */
@@ -107,6 +131,16 @@ public record AccessTerms(
     }
 
     private boolean coverAnyDigestOf(AccessTerms call) {
-        return rights.containsAll(call.rights) && (mechanism.isEmpty() || mechanism.equals(call.mechanism));
+        return rights.containsAll(call.rights)
+                && (mechanism.isEmpty() ? call.unauthenticatedMode().isEmpty() : mechanism.equals(call.mechanism));
+    }
+
+    /** The named mechanism, if it encrypts or decrypts without authentication. One such call can open many messages. */
+    public Optional<Mechanism> unauthenticatedMode() {
+        return mechanism.filter(it -> ciphers() && !it.algorithm().isAuthenticated());
+    }
+
+    private boolean ciphers() {
+        return rights.contains(Right.ENCRYPT) || rights.contains(Right.DECRYPT);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 public enum ApprovalPreset {
     NONE("Nothing needs approval", EnumSet.noneOf(Effect.class)),
     /** The rules of a new cluster. */
-    STANDARD("Only going around a PIN or passphrase needs approval", EnumSet.of(Effect.OVERRIDE)),
+    STANDARD("Only purging keys, and going around a PIN or passphrase, need approval", EnumSet.of(Effect.OVERRIDE)),
     TWO_PERSON(
             "Everything needs approval, except stopping things and creating keys",
             EnumSet.complementOf(EnumSet.of(Effect.STOP, Effect.CREATION)));

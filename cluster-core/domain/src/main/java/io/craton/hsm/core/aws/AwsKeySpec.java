@@ -65,7 +65,7 @@ public enum AwsKeySpec {
         return Optional.ofNullable(BY_DESCRIPTION.get(spec.toString()));
     }
 
-    static Optional<AwsKeySpec> of(Attributes key) {
+    public static Optional<AwsKeySpec> of(Attributes key) {
         return Optional.ofNullable(BY_DESCRIPTION.get(KeySpec.describe(key)))
                 .or(() -> key.keyType().map(BY_TYPE::get));
     }

@@ -32,7 +32,15 @@ public enum TokenTable {
     OUTLINES,
     REQUESTS,
     REQUESTS_BY_TIME,
-    REQUEST_COUNTS;
+    REQUEST_COUNTS,
+    ORIGINALS,
+    COPIES,
+    DELETED_OBJECTS,
+    DELETED_KEYS,
+    DELETED_BY_TIME,
+    DELETED_PARTS,
+    DELETED_QUEUES,
+    DELETED_QUEUE_SIZES;
 
     /** This table, empty. */
     public <K, V> Table<K, V> keyedBy(Function<K, byte[]> write, Function<byte[], K> read) {

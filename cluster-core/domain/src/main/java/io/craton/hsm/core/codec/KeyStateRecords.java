@@ -1,5 +1,7 @@
 package io.craton.hsm.core.codec;
 
+import io.craton.hsm.core.codec.proto.AuthorProto;
+import io.craton.hsm.core.codec.proto.AuthorsRecordedProto;
 import io.craton.hsm.core.codec.proto.HoldChangedProto;
 import io.craton.hsm.core.codec.proto.KeyStateProto;
 import io.craton.hsm.core.codec.proto.KeyStatesChangedProto;
@@ -13,11 +15,13 @@ import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
+import io.craton.hsm.core.lifecycle.Restriction;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.usage.UsageLimits;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +49,7 @@ final class KeyStateRecords {
         if (!record.constraints().equals(Constraints.NONE)) {
             entry.setConstraints(ConstraintRecords.write(record.constraints()));
         }
-        return entry.build();
+        return entry.addAllAuthors(write(record.authors())).build();
     }
 
     /** @param objects the objects of the token */
@@ -77,7 +81,8 @@ final class KeyStateRecords {
                         .sorted()
                         .toList(),
                 proto.getTimesDisabled(),
-                proto.hasConstraints() ? ConstraintRecords.read(proto.getConstraints()) : Constraints.NONE);
+                proto.hasConstraints() ? ConstraintRecords.read(proto.getConstraints()) : Constraints.NONE,
+                authors(proto.getAuthorsList()));
     }
 
     private static KeyHold hold(int ordinal) {
@@ -135,6 +140,7 @@ final class KeyStateRecords {
         return StateChangeProto.newBuilder()
                 .setTo(change.to().id())
                 .setReason(change.reason())
+                .setIsPostponable(change.isPostponable())
                 .setBy(UsageRecords.write(change.by()))
                 .build();
     }
@@ -145,6 +151,40 @@ final class KeyStateRecords {
         return new StateChange(
                 KeyState.withId(id).orElseThrow(),
                 Check.text(proto.getReason(), 0, StateChange.MAX_REASON_BYTES, "reason"),
-                UsageRecords.read(proto.getBy()));
+                UsageRecords.read(proto.getBy()),
+                proto.getIsPostponable());
+    }
+
+    static AuthorsRecordedProto write(TokenEvent.AuthorsRecorded it) {
+        return AuthorsRecordedProto.newBuilder()
+                .addAllObjects(DeletionRecords.write(it.objects()))
+                .addAllAuthors(write(it.authors()))
+                .build();
+    }
+
+    static TokenEvent read(AuthorsRecordedProto proto) {
+        Check.known(proto);
+        return new TokenEvent.AuthorsRecorded(
+                DeletionRecords.handles(proto.getObjectsList()), authors(proto.getAuthorsList()));
+    }
+
+    private static List<AuthorProto> write(List<Restriction.Author> authors) {
+        return authors.stream()
+                .map(it -> AuthorProto.newBuilder()
+                        .setRestriction(it.restriction().ordinal())
+                        .setUser(UsageRecords.write(it.user()))
+                        .build())
+                .toList();
+    }
+
+    private static List<Restriction.Author> authors(List<AuthorProto> protos) {
+        Check.within(0, Restriction.MAX_AUTHORS, protos.size(), "authors");
+        protos.forEach(Check::known);
+        Restriction[] all = Restriction.values();
+        return protos.stream()
+                .map(it -> new Restriction.Author(
+                        all[(int) Check.within(0, all.length - 1, it.getRestriction(), "restriction")],
+                        UsageRecords.read(it.getUser())))
+                .toList();
     }
 }

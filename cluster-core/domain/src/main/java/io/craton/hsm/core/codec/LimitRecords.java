@@ -3,6 +3,7 @@ package io.craton.hsm.core.codec;
 import io.craton.hsm.core.codec.proto.LimitCounterProto;
 import io.craton.hsm.core.codec.proto.LimitEventProto;
 import io.craton.hsm.core.codec.proto.LimitedKeyProto;
+import io.craton.hsm.core.codec.proto.LimitsMovedProto;
 import io.craton.hsm.core.codec.proto.TokenStateProto;
 import io.craton.hsm.core.codec.proto.UseBlockProto;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -52,6 +53,11 @@ final class LimitRecords {
         return switch (event) {
             case LimitEvent.KeyUpdated(ObjectHandle handle, LimitedKey key, boolean revokes) ->
                 (revokes ? proto.setKeyRevoked(write(handle, key)) : proto.setKeyUpdated(write(handle, key))).build();
+            case LimitEvent.Moved(ObjectHandle from, ObjectHandle to) ->
+                proto.setMoved(LimitsMovedProto.newBuilder()
+                                .setFrom(from.value())
+                                .setTo(to.value()))
+                        .build();
             case LimitEvent.EpochBegan(long epoch) -> proto.setEpochBegan(epoch).build();
             case LimitEvent.StatefulSigningSet(boolean isOn) ->
                 proto.setStatefulSigningSet(isOn).build();
@@ -65,6 +71,12 @@ final class LimitRecords {
                 new LimitEvent.KeyUpdated(handle(proto.getKeyUpdated()), read(proto.getKeyUpdated()), false);
             case KEY_REVOKED ->
                 new LimitEvent.KeyUpdated(handle(proto.getKeyRevoked()), read(proto.getKeyRevoked()), true);
+            case MOVED -> {
+                Check.known(proto.getMoved());
+                yield new LimitEvent.Moved(
+                        SharedRecords.objectHandle(proto.getMoved().getFrom()),
+                        SharedRecords.objectHandle(proto.getMoved().getTo()));
+            }
             case EPOCH_BEGAN -> new LimitEvent.EpochBegan(epoch(proto.getEpochBegan()));
             case STATEFUL_SIGNING_SET -> new LimitEvent.StatefulSigningSet(proto.getStatefulSigningSet());
             case EVENT_NOT_SET -> throw new CorruptRecordException("limit event without a type");
@@ -79,7 +91,8 @@ final class LimitRecords {
         LimitedKeyProto.Builder proto = LimitedKeyProto.newBuilder()
                 .setLimits(key.limits().text())
                 .setNextIndex(key.nextIndex())
-                .setIndexLost(key.isIndexLost());
+                .setIndexLost(key.isIndexLost())
+                .setSetByOperator(key.isSetByOperator());
         key.counters().forEach((operation, counter) -> proto.addCounters(write(operation, counter)));
         return proto.build();
     }
@@ -121,7 +134,8 @@ final class LimitRecords {
                 limits,
                 counters,
                 Check.within(0, limits.oneTimeKeys(), proto.getNextIndex(), "next index"),
-                proto.getIndexLost());
+                proto.getIndexLost(),
+                proto.getSetByOperator());
     }
 
     private static LimitCounter read(LimitCounterProto proto) {

@@ -8,15 +8,20 @@ final class PolicyRecords {
     private PolicyRecords() {}
 
     static TokenPolicyProto write(TokenPolicy policy) {
-        return TokenPolicyProto.newBuilder()
+        TokenPolicyProto.Builder proto = TokenPolicyProto.newBuilder()
                 .setKeyPolicy(policy.keyPolicy().word())
-                .addAllExemptions(policy.exemptionWords())
-                .build();
+                .addAllExemptions(policy.exemptionWords());
+        boolean isDefault = policy.keepDeletedDays() == TokenPolicy.DEFAULT_KEEP_DELETED_DAYS;
+        return (isDefault ? proto : proto.setKeepDeletedDays(policy.keepDeletedDays())).build();
     }
 
     static TokenPolicy read(TokenPolicyProto proto) {
         Check.known(proto);
+        int days = proto.hasKeepDeletedDays()
+                ? (int) Check.within(0, TokenPolicy.MAX_KEEP_DELETED_DAYS, proto.getKeepDeletedDays(), "days")
+                : TokenPolicy.DEFAULT_KEEP_DELETED_DAYS;
         return TokenPolicy.named(proto.getKeyPolicy(), proto.getExemptionsList())
+                .map(it -> new TokenPolicy(it.keyPolicy(), it.exemptions(), days))
                 .filter(policy -> write(policy).equals(proto))
                 .orElseThrow(() -> new CorruptRecordException("invalid token policy"));
     }

@@ -38,6 +38,7 @@ public final class RestoreRecords {
     /** @throws CorruptRecordException if the bytes are not a valid part */
     public static TokenPart decode(byte[] bytes) {
         TokenState state = TokenStateCodec.decode(bytes);
+        Check.that(state.lifecycles().deleted().objects().isEmpty(), "deleted objects in a backup");
         return new TokenPart(
                 List.copyOf(state.objects().values()),
                 state.lifecycles(),

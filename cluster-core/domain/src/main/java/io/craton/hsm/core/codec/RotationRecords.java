@@ -132,12 +132,16 @@ final class RotationRecords {
                         })
                 .setSinceMillis(version.sinceMillis())
                 .setLastNumber(version.lastNumber() > version.number() ? version.lastNumber() : 0);
-        version.schedule()
-                .ifPresent(it -> proto.setSchedule(RotationScheduleProto.newBuilder()
-                        .setEveryMillis(it.everyMillis())
-                        .setOverlapMillis(it.overlapMillis())
-                        .setIsStaged(it.isStaged())
-                        .setDueMillis(it.dueMillis())));
+        version.schedule().ifPresent(it -> {
+            RotationScheduleProto.Builder schedule = RotationScheduleProto.newBuilder()
+                    .setEveryMillis(it.everyMillis())
+                    .setOverlapMillis(it.overlapMillis())
+                    .setIsOverlapDefault(!it.isOverlapChosen())
+                    .setIsStaged(it.isStaged())
+                    .setDueMillis(it.dueMillis());
+            it.author().ifPresent(author -> schedule.setAuthor(UsageRecords.write(author)));
+            proto.setSchedule(schedule);
+        });
         return proto.build();
     }
 
@@ -168,8 +172,10 @@ final class RotationRecords {
         return new RotationSchedule(
                 Check.within(1, RotationSchedule.MAX_MILLIS, proto.getEveryMillis(), "rotation interval"),
                 Check.within(0, RotationSchedule.MAX_MILLIS, proto.getOverlapMillis(), "overlap"),
+                !proto.getIsOverlapDefault(),
                 proto.getIsStaged(),
-                time(proto.getDueMillis()));
+                time(proto.getDueMillis()),
+                proto.hasAuthor() ? Optional.of(UsageRecords.read(proto.getAuthor())) : Optional.empty());
     }
 
     private static long time(long found) {

@@ -118,6 +118,14 @@ public final class TokenEventCodec {
             case TokenEvent.PartsDestroyed it -> proto.setPartsDestroyed(PartRecords.write(it));
             case TokenEvent.ObjectFetched it ->
                 proto.setObjectFetched(it.object().value());
+            case TokenEvent.ObjectsDeleted it -> proto.setObjectsDeleted(DeletionRecords.write(it.deletion()));
+            case TokenEvent.ObjectsUndeleted it -> proto.setObjectsUndeleted(DeletionRecords.write(it));
+            case TokenEvent.DeletionsErased it -> proto.setDeletionsErased(DeletionRecords.write(it));
+            case TokenEvent.CopyLinked it -> proto.setCopyLinked(DuplicateRecords.write(it));
+            case TokenEvent.OriginalReplaced it ->
+                proto.setOriginalReplaced(it.original().value());
+            case TokenEvent.AuthorsRecorded it -> proto.setAuthorsRecorded(KeyStateRecords.write(it));
+            case TokenEvent.Converted it -> proto.setConverted(ConversionRecords.write(it));
             case TokenEvent.KeysOutdated it -> proto.setKeysOutdated(PartRecords.write(it));
             case TokenEvent.DeletionScheduled it -> proto.setDeletionScheduled(RotationRecords.write(it));
             case TokenEvent.RequestRemembered it -> proto.setRequestRemembered(RequestRecords.write(it));
@@ -254,6 +262,14 @@ public final class TokenEventCodec {
             case PARTS_RECORDED -> PartRecords.read(proto.getPartsRecorded());
             case PARTS_DESTROYED -> PartRecords.read(proto.getPartsDestroyed());
             case OBJECT_FETCHED -> UsageRecords.readFetched(proto.getObjectFetched());
+            case OBJECTS_DELETED -> new TokenEvent.ObjectsDeleted(DeletionRecords.read(proto.getObjectsDeleted()));
+            case OBJECTS_UNDELETED -> DeletionRecords.read(proto.getObjectsUndeleted());
+            case DELETIONS_ERASED -> DeletionRecords.read(proto.getDeletionsErased());
+            case COPY_LINKED -> DuplicateRecords.read(proto.getCopyLinked());
+            case ORIGINAL_REPLACED ->
+                new TokenEvent.OriginalReplaced(DuplicateRecords.handle(proto.getOriginalReplaced()));
+            case AUTHORS_RECORDED -> KeyStateRecords.read(proto.getAuthorsRecorded());
+            case CONVERTED -> ConversionRecords.read(proto.getConverted());
             case KEYS_OUTDATED -> PartRecords.readOutdated(proto.getKeysOutdated());
             case DELETION_SCHEDULED -> RotationRecords.read(proto.getDeletionScheduled());
             case REQUEST_REMEMBERED -> RequestRecords.read(proto.getRequestRemembered());

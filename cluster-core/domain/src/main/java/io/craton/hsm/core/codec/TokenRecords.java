@@ -8,8 +8,11 @@ import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.catalog.ObjectCatalog;
 import io.craton.hsm.core.catalog.Salt;
 import io.craton.hsm.core.catalog.TokenTable;
+import io.craton.hsm.core.codec.proto.CopyLinkProto;
 import io.craton.hsm.core.codec.proto.CreatorShareProto;
+import io.craton.hsm.core.codec.proto.DeletedObjectProto;
 import io.craton.hsm.core.codec.proto.DeletionProto;
+import io.craton.hsm.core.codec.proto.KeyDeletionProto;
 import io.craton.hsm.core.codec.proto.KeyStateProto;
 import io.craton.hsm.core.codec.proto.KeyStatisticsProto;
 import io.craton.hsm.core.codec.proto.KeyVersionProto;
@@ -22,6 +25,7 @@ import io.craton.hsm.core.codec.proto.StoredObjectProto;
 import io.craton.hsm.core.codec.proto.TokenHeadProto;
 import io.craton.hsm.core.codec.proto.UsedKeyProto;
 import io.craton.hsm.core.device.DeviceLedger;
+import io.craton.hsm.core.key.DeletedKeys;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.key.PartLedger;
 import io.craton.hsm.core.key.VersionLedger;
@@ -159,7 +163,7 @@ public final class TokenRecords {
             return new TokenState(
                     it.slot(),
                     it.identity(),
-                    table(it.objects(), StoredObjectProto.parser(), SharedRecords::write, SharedRecords::read),
+                    table(it.stored(), StoredObjectProto.parser(), SharedRecords::write, SharedRecords::read),
                     table(it.outlines(), StoredObjectProto.parser(), SharedRecords::write, SharedRecords::read),
                     new ObjectCatalog(salt, index(it.catalog().byTerm())),
                     counts,
@@ -220,12 +224,33 @@ public final class TokenRecords {
                             limits.epoch(),
                             limits.signsStatefully()),
                     new DuplicatedKeys(
-                            set(it.duplicates().copied()), it.duplicates().backedUpTo()),
+                            table(
+                                    it.duplicates().originals(),
+                                    CopyLinkProto.parser(),
+                                    original -> CopyLinkProto.newBuilder()
+                                            .setOriginal(original.value())
+                                            .build(),
+                                    proto -> DuplicateRecords.handle(proto.getOriginal())),
+                            index(it.duplicates().byOriginal()),
+                            set(it.duplicates().copied()),
+                            it.duplicates().backedUpTo()),
                     new DeviceLedger(
                             devices.device(),
                             table(devices.live(), LiveKeyProto.parser(), DeviceRecords::write, DeviceRecords::read),
                             devices.pending()),
-                    requests(it.requests()));
+                    requests(it.requests()),
+                    deleted(it.deleted()),
+                    it.conversion());
+        }
+
+        private DeletedKeys deleted(DeletedKeys it) {
+            return new DeletedKeys(
+                    table(it.objects(), DeletedObjectProto.parser(), DeletionRecords::write, DeletionRecords::read),
+                    table(it.deletions(), KeyDeletionProto.parser(), DeletionRecords::write, DeletionRecords::read),
+                    index(it.byTime()),
+                    index(it.byMain()),
+                    index(it.queues()),
+                    table(it.queueSizes(), CreatorShareProto.parser(), DeletionRecords::write, DeletionRecords::read));
         }
 
         private RequestLedger requests(RequestLedger it) {

@@ -14,6 +14,8 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.ConversionProgress;
+import io.craton.hsm.core.key.DeletedKeys;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.lifecycle.KeyStates;
@@ -22,10 +24,12 @@ import io.craton.hsm.core.token.ContextLogin;
 import io.craton.hsm.core.token.EncryptionLedger;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
 import io.craton.hsm.core.token.TokenState.Initialization;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +65,7 @@ public final class TokenStateCodec {
         TokenStateProto.Builder proto = TokenStateProto.newBuilder()
                 .setVersion(VERSION)
                 .setSlot(state.slot().value())
-                .addAllObjects(SharedRecords.writeObjects(state.objects().values()))
+                .addAllObjects(SharedRecords.writeObjects(state.stored().values()))
                 .setStamp(state.stamp())
                 .setSessionCounter(state.sessionCounter())
                 .setObjectCounter(state.objectCounter());
@@ -78,6 +82,11 @@ public final class TokenStateCodec {
         DuplicateRecords.write(state.lifecycles().duplicates(), proto);
         RotationRecords.write(state.lifecycles().versions(), proto);
         PartRecords.write(state.lifecycles().parts(), proto);
+        DeletionRecords.write(state.lifecycles().deleted(), proto);
+        if (!state.lifecycles().conversion().equals(ConversionProgress.NOT_BEGUN)) {
+            proto.setConversion(ConversionRecords.write(
+                    new TokenEvent.Converted(state.lifecycles().conversion(), List.of())));
+        }
         proto.setOldestRequestMillis(state.lifecycles().requests().oldestMillis());
         proto.setEncryptionsFloor(state.encryptions().floor());
         state.encryptions()
@@ -142,8 +151,11 @@ public final class TokenStateCodec {
     static TokenState fromProto(TokenStateProto proto) {
         Check.version(proto.getVersion(), VERSION, WHAT);
         Check.known(proto);
-        PSortedMap<ObjectHandle, StoredObject> objects =
+        PSortedMap<ObjectHandle, StoredObject> stored =
                 SharedRecords.readObjects(proto.getObjectsList(), TokenLimits.MAX_OBJECTS);
+        DeletedKeys deleted = DeletionRecords.read(proto, stored.keySet());
+        PSortedMap<ObjectHandle, StoredObject> objects =
+                stored.minusAll(deleted.objects().keySet());
         TokenState state = TokenState.withoutObjects(
                         new SlotId((int) Check.within(0, SlotId.MAX_SLOTS - 1, proto.getSlot(), "slot")),
                         proto.hasIdentity() ? Optional.of(identity(proto.getIdentity())) : Optional.empty(),
@@ -155,13 +167,14 @@ public final class TokenStateCodec {
                         proto.hasInitialization() ? Optional.of(initialization(proto)) : Optional.empty(),
                         encryptions(proto),
                         UsageRecords.read(proto, objects.keySet()),
-                        lifecycles(proto, objects))
-                .withObjects(objects.values());
+                        lifecycles(proto, objects, stored.values()).with(deleted))
+                .withObjects(stored.values());
         requireConsistency(state);
         return state;
     }
 
-    private static KeyLifecycles lifecycles(TokenStateProto proto, Map<ObjectHandle, StoredObject> objects) {
+    private static KeyLifecycles lifecycles(
+            TokenStateProto proto, Map<ObjectHandle, StoredObject> objects, Collection<StoredObject> stored) {
         VersionLedger versions = RotationRecords.read(proto, objects.keySet());
         KeyStates states = KeyStateRecords.read(proto, objects.keySet());
         return new KeyLifecycles(
@@ -170,8 +183,10 @@ public final class TokenStateCodec {
                         states,
                         LimitRecords.read(proto, objects.keySet()),
                         DuplicateRecords.read(proto, objects.keySet(), states),
-                        DeviceRecords.read(proto, objects.values()),
-                        RequestRecords.read(proto))
+                        DeviceRecords.read(proto, stored),
+                        RequestRecords.read(proto),
+                        DeletedKeys.NONE,
+                        ConversionRecords.read(proto.getConversion()).progress())
                 .withVersions(versions.versions().values());
     }
 
@@ -303,7 +318,7 @@ public final class TokenStateCodec {
         Check.that(state.sessionCount() <= TokenLimits.MAX_SESSIONS, "open sessions", "count", state.sessionCount());
         Check.that(
                 state.loginKey().isPresent() == state.somebodyIsLoggedIn(), "the login key does not match the logins");
-        for (Map.Entry<ObjectHandle, StoredObject> entry : state.objects().entrySet()) {
+        for (Map.Entry<ObjectHandle, StoredObject> entry : state.stored().entrySet()) {
             ObjectHandle handle = entry.getKey();
             Check.that(!handle.isSessionObject(), "a session object among token objects");
             Check.that(handle.value() >>> 1 <= state.objectCounter(), "an object beyond the counter");

@@ -47,7 +47,8 @@ final class UsageRecords {
         report.entries()
                 .forEach(entry -> proto.addEntries(ReportedUsesProto.newBuilder()
                         .setKey(entry.key().value())
-                        .setCount(write(entry.count()))));
+                        .setCount(write(entry.count()))
+                        .setNeedsActiveKey(entry.needsActiveKey())));
         return proto.build();
     }
 
@@ -62,7 +63,8 @@ final class UsageRecords {
 
     private static UsageReport.Entry read(ReportedUsesProto proto) {
         Check.known(proto);
-        return new UsageReport.Entry(new ObjectHandle(proto.getKey()), read(proto.getCount()));
+        return new UsageReport.Entry(
+                new ObjectHandle(proto.getKey()), read(proto.getCount()), proto.getNeedsActiveKey());
     }
 
     static TokenEvent readFetched(long object) {

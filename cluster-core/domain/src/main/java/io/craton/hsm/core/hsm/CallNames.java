@@ -29,6 +29,7 @@ public final class CallNames {
     private record Named(
             ObjectHandle handle,
             ObjectName name,
+            Optional<ObjectHandle> source,
             int count,
             @Nullable Named earlier) {}
 
@@ -49,10 +50,15 @@ public final class CallNames {
 
     /** Notes the name of an object. The first name counts, so a renamed object keeps its old name for this call. */
     public void note(ObjectHandle handle, ObjectName name) {
+        note(handle, name, Optional.empty());
+    }
+
+    /** @param source the token key that a session object is a copy of */
+    public void note(ObjectHandle handle, ObjectName name, Optional<ObjectHandle> source) {
         Named before = latest;
         int count = before == null ? 0 : before.count();
         if (count < ObjectName.MAX_PER_REQUEST && of(handle).isEmpty()) {
-            latest = new Named(handle, name, count + 1, before);
+            latest = new Named(handle, name, source, count + 1, before);
         }
     }
 
@@ -103,9 +109,17 @@ public final class CallNames {
 
     /** Empty if the call did not get as far as the object, or if the caller may not see it. */
     public Optional<ObjectName> of(ObjectHandle handle) {
+        return named(handle).map(Named::name);
+    }
+
+    public Optional<ObjectHandle> sourceOf(ObjectHandle handle) {
+        return named(handle).flatMap(Named::source);
+    }
+
+    private Optional<Named> named(ObjectHandle handle) {
         for (Named each = latest; each != null; each = each.earlier()) {
             if (each.handle().equals(handle)) {
-                return Optional.of(each.name());
+                return Optional.of(each);
             }
         }
         return Optional.empty();

@@ -5,11 +5,13 @@ import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.DeletedPage;
 import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -74,10 +76,14 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      * @param labelPart text that a label must contain, ignoring case, or a whole ID in hexadecimal; empty for all keys
      * @param after {@link FoundObjects#START}, or where the previous page has ended
      */
-    record ListPage(KeyScope scope, String labelPart, ObjectHandle after, int limit) implements KeyRequest<KeyPage> {}
+    record ListPage(KeyScope scope, KeyGroup group, String labelPart, ObjectHandle after, int limit)
+            implements KeyRequest<KeyPage> {}
 
     /** Lists single objects, whichever key they belong to. */
     record ListObjects(KeyScope scope, ObjectQuery query) implements KeyRequest<ObjectPage> {}
+
+    /** What operators can bring back. Refused for anyone else. */
+    record ListDeleted(KeyScope scope, Optional<String> name, ObjectHandle after) implements KeyRequest<DeletedPage> {}
 
     /**
      * Finds the objects that have a value as their CKA_UNIQUE_ID, their label, or a term of their metadata. The time does not

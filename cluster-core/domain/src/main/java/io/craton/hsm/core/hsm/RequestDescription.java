@@ -152,6 +152,7 @@ public record RequestDescription(
             case KeyRequest.Find _,
                     KeyRequest.ListPage _,
                     KeyRequest.ListObjects _,
+                    KeyRequest.ListDeleted _,
                     KeyRequest.Search _,
                     KeyRequest.LookUp _,
                     KeyRequest.ReadState _,

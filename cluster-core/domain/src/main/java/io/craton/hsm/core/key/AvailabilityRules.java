@@ -4,7 +4,7 @@ import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.device.DeviceHealth;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
-import io.craton.hsm.core.lifecycle.VersionConstraints;
+import io.craton.hsm.core.lifecycle.Stop;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -44,8 +44,12 @@ public record AvailabilityRules(
     /** The operations that only an active key performs. */
     private static final Set<LimitedOperation> PROTECTING = countedBy(LimitedOperation.PROTECT);
 
-    private static final Set<LimitedOperation> PROCESSING =
-            ALL.stream().filter(it -> !PROTECTING.contains(it)).collect(Collectors.toUnmodifiableSet());
+    private static final Map<Stop, Set<LimitedOperation>> REFUSED = Stream.of(Stop.values())
+            .collect(Collectors.toUnmodifiableMap(
+                    Function.identity(),
+                    stop -> ALL.stream()
+                            .filter(it -> stop.refuses(Operation.valueOf(it.name())))
+                            .collect(Collectors.toUnmodifiableSet())));
 
     /** See {@link OperationSpec#constrainedAs}. */
     private static final Map<LimitedOperation, LimitedOperation> AS_WRAPPING =
@@ -177,7 +181,7 @@ public record AvailabilityRules(
                 ALL);
 
         KeyDependencies needs = version.dependencies();
-        stops.addIf(needs.hasLimitedOriginal(), Obstacle.ORIGINAL_LIMITED, ALL);
+
         stops.addIf(inheritsApproval(version), Obstacle.ORIGINAL_NEEDS_APPROVAL, ALL);
         stops.addIf(
                 !needs.signsStatefully()
@@ -228,21 +232,28 @@ public record AvailabilityRules(
     }
 
     private static void addValidity(Stops stops, KeyValidity validity, long now) {
-        stops.addIf(validity.recorded() == KeyState.COMPROMISED, Obstacle.COMPROMISED, PROTECTING);
-        stops.addIf(validity.recorded() == KeyState.DEACTIVATED, Obstacle.DEACTIVATED, PROTECTING);
-        stops.addIf(validity.recorded() == KeyState.SUSPENDED, Obstacle.SUSPENDED, PROTECTING);
-        stops.addIf(now < validity.startMillis(), Obstacle.PRE_ACTIVE, ALL);
+        for (Stop stop : validity.stopsAt(now)) {
+            obstacleOf(stop).ifPresent(obstacle -> stops.addIf(true, obstacle, REFUSED.getOrDefault(stop, ALL)));
+        }
+    }
 
-        VersionConstraints constraints = validity.constraints();
-        stops.addIf(now >= Math.min(validity.endMillis(), constraints.expiresMillis()), Obstacle.EXPIRED, PROTECTING);
-        stops.addIf(now < constraints.notBeforeMillis(), Obstacle.NOT_YET_VALID, PROTECTING);
-        stops.addIf(now < constraints.processStartMillis(), Obstacle.BEFORE_PROCESS_START, PROCESSING);
-        stops.addIf(constraints.isDeletedAt(now), Obstacle.SOFT_DELETED, ALL);
-        stops.addIf(constraints.minimum().isOutOfUse(), Obstacle.BELOW_MINIMUM_VERSION, ALL);
-        stops.addIf(
-                constraints.minimum() == VersionConstraints.Minimum.BELOW_ENCRYPTION,
-                Obstacle.BELOW_ENCRYPTION_VERSION,
-                PROTECTING);
+    /** The holds of a disabled key say more. */
+    private static Optional<Obstacle> obstacleOf(Stop stop) {
+        return Optional.ofNullable(
+                switch (stop) {
+                    case DISABLED -> null;
+                    case BELOW_MINIMUM_VERSION -> Obstacle.BELOW_MINIMUM_VERSION;
+                    case SOFT_DELETED -> Obstacle.SOFT_DELETED;
+                    case COMPROMISED -> Obstacle.COMPROMISED;
+                    case DEACTIVATED -> Obstacle.DEACTIVATED;
+                    case ENDED, EXPIRED -> Obstacle.EXPIRED;
+                    case PRE_ACTIVE -> Obstacle.PRE_ACTIVE;
+                    case SUSPENDED -> Obstacle.SUSPENDED;
+                    case DELETION_SCHEDULED -> Obstacle.DELETION_SCHEDULED;
+                    case BELOW_ENCRYPTION_VERSION -> Obstacle.BELOW_ENCRYPTION_VERSION;
+                    case NOT_YET_VALID -> Obstacle.NOT_YET_VALID;
+                    case BEFORE_PROCESS_START -> Obstacle.BEFORE_PROCESS_START;
+                });
     }
 
     private void addLimits(Stops stops, Key.Part part) {

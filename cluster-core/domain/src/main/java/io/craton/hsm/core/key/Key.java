@@ -50,9 +50,6 @@ public record Key(
     /** The {@link #origin} of a key that an operator has generated. */
     public static final String GENERATED = "generated";
 
-    /** How long a rotation keeps the previous version active, unless its caller or a schedule chooses. */
-    public static final Duration DEFAULT_OVERLAP = Duration.ofDays(7);
-
     /** A key has at most one staged and one current version. */
     public enum Stage {
         /** Waits for an operator to make it current. */
@@ -369,13 +366,20 @@ public record Key(
     }
 
     /** The overlap of a rotation whose caller chooses none. */
-    public Duration defaultOverlap() {
-        return overlapOr(DEFAULT_OVERLAP);
+    public Overlap defaultOverlap() {
+        return schedule.map(it -> new Overlap(Duration.ofMillis(it.overlapMillis()), it.isOverlapChosen()))
+                .orElse(Overlap.DEFAULT);
     }
 
-    /** The overlap of the key's schedule, if it has one. */
-    public Duration overlapOr(Duration fallback) {
-        return schedule.map(it -> Duration.ofMillis(it.overlapMillis())).orElse(fallback);
+    /** The attributes of a version's main part with the allowed mechanisms, which all versions share and only the current one lists. */
+    public Attributes withMechanisms(Version version) {
+        Attributes.Builder all = version.main().attributes().toBuilder();
+        current()
+                .main()
+                .attributes()
+                .get(AttributeType.ALLOWED_MECHANISMS)
+                .ifPresent(it -> all.put(AttributeType.ALLOWED_MECHANISMS, it));
+        return all.build();
     }
 
     /** All parts of all versions. */

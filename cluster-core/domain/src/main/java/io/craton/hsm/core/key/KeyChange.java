@@ -12,6 +12,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectMetadata;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A change of a key that stores no new object. The request's {@link KeyTarget} names the key and one of its versions. */
@@ -21,6 +22,7 @@ public sealed interface KeyChange {
         return steps().anyMatch(it -> it instanceof Destroy
                 || it instanceof DestroyObject
                 || it instanceof Purge
+                || it instanceof Erase
                 || it instanceof DestroyIfDue);
     }
 
@@ -164,7 +166,11 @@ public sealed interface KeyChange {
      * @param overlapMillis how long the previous version stays active
      * @param force even if it lacks the certificate, the trust or the limits of the current version
      */
-    record CompleteRotation(long overlapMillis, boolean force) implements Single {}
+    record CompleteRotation(long overlapMillis, boolean isOverlapChosen, boolean force) implements Single {
+        public CompleteRotation(long overlapMillis, boolean force) {
+            this(overlapMillis, true, force);
+        }
+    }
 
     /**
      * Makes the named, previous version current again, if it is still active. The version that it replaces becomes a
@@ -173,7 +179,11 @@ public sealed interface KeyChange {
      * @param ifVersion the number that the current version must have
      * @param overlapMillis how long that version stays active
      */
-    record UndoRotation(int ifVersion, long overlapMillis) implements Single {}
+    record UndoRotation(int ifVersion, long overlapMillis, boolean isOverlapChosen) implements Single {
+        public UndoRotation(int ifVersion, long overlapMillis) {
+            this(ifVersion, overlapMillis, true);
+        }
+    }
 
     /** Makes an existing alias stand for this key. It needs the rights to create and destroy the alias, and lists that. */
     record AssignAlias(String name) implements Single {}
@@ -186,7 +196,13 @@ public sealed interface KeyChange {
      *
      * @param firstMillis the time until the first rotation
      */
-    record SetSchedule(long everyMillis, long overlapMillis, boolean isStaged, long firstMillis) implements Single {}
+    record SetSchedule(
+            long everyMillis, long overlapMillis, boolean isOverlapChosen, boolean isStaged, long firstMillis)
+            implements Single {
+        public SetSchedule(long everyMillis, long overlapMillis, boolean isStaged, long firstMillis) {
+            this(everyMillis, overlapMillis, true, isStaged, firstMillis);
+        }
+    }
 
     /** Idempotent. */
     record RemoveSchedule() implements Single {}
@@ -241,8 +257,21 @@ public sealed interface KeyChange {
      * Only an operator may destroy a key that waits for its deletion.
      *
      * @param allVersions false to destroy only the parts of the named version, which must not be the current one of several
+     * @param erases whether nothing is kept for an undeletion. Only the token's leader chooses this, for what a setting prunes.
      */
-    record Destroy(boolean allVersions) implements Single {}
+    record Destroy(boolean allVersions, boolean erases) implements Single {
+        public Destroy(boolean allVersions) {
+            this(allVersions, false);
+        }
+    }
+
+    /** A change of the deleted key that had the named object. Only for operators. */
+    sealed interface OfDeleted extends Single {}
+
+    /** @param name empty for the one that the key had. Refused as NAME_TAKEN if another key has that. */
+    record Undelete(Optional<String> name) implements OfDeleted {}
+
+    record Erase() implements OfDeleted {}
 
     /** Destroys exactly the named object, under the rules of C_DestroyObject. */
     record DestroyObject() implements Single {}

@@ -7,10 +7,9 @@ import java.util.Optional;
  * The facts that decide whether a version can be used, besides its own attributes, state and limits.
  *
  * @param device present if its value is in a device
- * @param hasLimitedOriginal whether it is a copy of a key that has usage limits
  * @param signsStatefully whether its token lets stateful keys sign
  */
-public record KeyDependencies(Optional<InDevice> device, boolean hasLimitedOriginal, boolean signsStatefully) {
+public record KeyDependencies(Optional<InDevice> device, boolean signsStatefully) {
     /** @param label see {@link DeviceEntry#label} */
     public record InDevice(DeviceBinding binding, String label) {}
 }

@@ -8,6 +8,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.limit.LimitLedger;
+import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.repeat.RequestLedger;
 import java.util.Collection;
 import java.util.List;
@@ -15,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The states, versions, limits and other records that a token has about its keys besides their attributes. It is not
- * sealed under the data key, so the leader can read and change it without a PIN. Immutable.
+ * The states, versions, limits and other records that a token has about its keys besides their attributes. It is not sealed under
+ * the data key, so the leader can read and change it without a PIN. Immutable.
  */
 public record KeyLifecycles(
         PartLedger parts,
@@ -25,7 +26,9 @@ public record KeyLifecycles(
         LimitLedger limits,
         DuplicatedKeys duplicates,
         DeviceLedger devices,
-        RequestLedger requests) {
+        RequestLedger requests,
+        DeletedKeys deleted,
+        ConversionProgress conversion) {
     public static final KeyLifecycles EMPTY = new KeyLifecycles(
             PartLedger.EMPTY,
             VersionLedger.EMPTY,
@@ -33,66 +36,141 @@ public record KeyLifecycles(
             LimitLedger.EMPTY,
             DuplicatedKeys.NONE,
             DeviceLedger.EMPTY,
-            RequestLedger.EMPTY);
+            RequestLedger.EMPTY,
+            DeletedKeys.NONE,
+            ConversionProgress.NOT_BEGUN);
 
     public KeyLifecycles with(PartLedger changed) {
-        return new KeyLifecycles(changed, versions, states, limits, duplicates, devices, requests);
+        return new KeyLifecycles(changed, versions, states, limits, duplicates, devices, requests, deleted, conversion);
     }
 
     public KeyLifecycles with(VersionLedger changed) {
-        return new KeyLifecycles(parts, changed, states, limits, duplicates, devices, requests);
+        return new KeyLifecycles(parts, changed, states, limits, duplicates, devices, requests, deleted, conversion);
     }
 
     public KeyLifecycles with(KeyStates changed) {
-        return new KeyLifecycles(parts, versions, changed, limits, duplicates, devices, requests);
+        return new KeyLifecycles(parts, versions, changed, limits, duplicates, devices, requests, deleted, conversion);
     }
 
     public KeyLifecycles with(LimitLedger changed) {
-        return new KeyLifecycles(parts, versions, states, changed, duplicates, devices, requests);
+        return new KeyLifecycles(parts, versions, states, changed, duplicates, devices, requests, deleted, conversion);
     }
 
     public KeyLifecycles with(DuplicatedKeys changed) {
-        return new KeyLifecycles(parts, versions, states, limits, changed, devices, requests);
+        return new KeyLifecycles(parts, versions, states, limits, changed, devices, requests, deleted, conversion);
     }
 
     public KeyLifecycles with(DeviceLedger changed) {
-        return new KeyLifecycles(parts, versions, states, limits, duplicates, changed, requests);
+        return new KeyLifecycles(parts, versions, states, limits, duplicates, changed, requests, deleted, conversion);
     }
 
     public KeyLifecycles with(RequestLedger changed) {
-        return new KeyLifecycles(parts, versions, states, limits, duplicates, devices, changed);
+        return new KeyLifecycles(parts, versions, states, limits, duplicates, devices, changed, deleted, conversion);
+    }
+
+    public KeyLifecycles with(DeletedKeys changed) {
+        return new KeyLifecycles(parts, versions, states, limits, duplicates, devices, requests, changed, conversion);
+    }
+
+    public KeyLifecycles with(ConversionProgress changed) {
+        return new KeyLifecycles(parts, versions, states, limits, duplicates, devices, requests, deleted, changed);
     }
 
     /** What remains after the object was destroyed. */
     public KeyLifecycles without(ObjectHandle object) {
-        KeyLifecycles rest = new KeyLifecycles(
-                        parts.without(object),
-                        versions.without(object),
-                        statesWithout(object),
-                        limits.without(object),
-                        duplicates,
-                        devices,
-                        requests)
+        KeyLifecycles rest = with(parts.without(object))
+                .with(versions.without(object))
+                .with(limits.without(object))
                 .reindexed(withCompanions(object));
-        return duplicates.copied().containsKey(object) ? rest.withDestroyedOriginal(object) : rest;
+        if (conversion.isDone() || !duplicates.copied().containsKey(object)) {
+            return rest.withoutRecordOf(object);
+        }
+        // Copies that are not linked yet will inherit this record. They must not escape a limit.
+        KeyStates kept =
+                limits.key(object).limits().isEmpty() ? states : states.with(List.of(object), KeyHold.OPERATOR, true);
+        return rest.with(kept)
+                .with(
+                        kept.records().containsKey(object)
+                                ? duplicates.linked(object, Optional.empty())
+                                : duplicates.without(object));
+    }
+
+    /** The state of an object that no longer exists stays as history. Its constraints need not displace older records. */
+    public KeyLifecycles withoutRecordOf(ObjectHandle object) {
+        StateRecord history = states.of(object).with(Constraints.NONE).with(List.of());
+        return with(states.records().containsKey(object)
+                        ? states.with(object, history).without(object)
+                        : states)
+                .with(duplicates.without(object));
+    }
+
+    /** The oldest copy of a key becomes the original, with the restrictions and the limits of the key. */
+    public KeyLifecycles withHeirOf(ObjectHandle original) {
+        List<ObjectHandle> copies = duplicates.copiesOf(original).toList();
+        if (copies.isEmpty()) {
+            return this;
+        }
+        ObjectHandle heir = copies.getFirst();
+        DuplicatedKeys linked = duplicates.with(heir, false);
+        for (ObjectHandle copy : copies) {
+            linked = linked.linked(copy, Optional.of(heir).filter(it -> !it.equals(copy)));
+        }
+        return with(linked).with(limits.moved(original, heir)).inherited(original, heir);
+    }
+
+    public KeyLifecycles inherited(ObjectHandle from, ObjectHandle to) {
+        return with(states.with(to, states.of(to).inheriting(states.of(from))));
     }
 
     /**
-     * Only copies follow the constraints of a destroyed key, so those of others need not displace older records. The copies
-     * of a key with limits cannot be used, and destroying the key must not change that.
+     * The object under whose limits the uses of this one count: the current version of its key, or of the key that it is a copy
+     * of. A public key has limits of its own, and so has a version whose limits {@linkplain LimitedKey#coverKey cover only itself}.
      */
-    private KeyStates statesWithout(ObjectHandle object) {
-        if (!duplicates.copied().containsKey(object)) {
-            return states.records().containsKey(object)
-                    ? states.with(object, Constraints.NONE).without(object)
-                    : states;
+    public ObjectHandle limitHolderOf(ObjectHandle object) {
+        if (limits.keys().isEmpty()) {
+            return object;
         }
-        return limits.key(object).limits().isEmpty() ? states : states.with(List.of(object), KeyHold.OPERATOR, true);
+        ObjectHandle holder =
+                limitHolderAmongVersions(duplicates.originalOf(object).orElse(object));
+        return limits.key(holder).isLimited() ? holder : limitHolderAmongVersions(object);
     }
 
-    /** A destroyed key counts as copied for as long as it has a record, which its copies follow. */
-    public KeyLifecycles withDestroyedOriginal(ObjectHandle key) {
-        return with(states.records().containsKey(key) ? duplicates.with(key, false) : duplicates.without(key));
+    private ObjectHandle limitHolderAmongVersions(ObjectHandle version) {
+        return limits.key(version).isLimited()
+                ? version
+                : Optional.of(currentOf(version))
+                        .filter(it -> limits.key(it).coverKey())
+                        .orElse(version);
+    }
+
+    /** The current version of a main part's key, or the object itself. */
+    public ObjectHandle currentOf(ObjectHandle main) {
+        return versions.of(main)
+                .filter(it -> it.stage() != Key.Stage.CURRENT)
+                .flatMap(it -> versions.inSeries(it.series()).stream()
+                        .filter(version -> version.stage() == Key.Stage.CURRENT)
+                        .findFirst())
+                .map(VersionRecord::key)
+                .orElse(main);
+    }
+
+    /** The limits that an object counts under, with its own one-time keys. */
+    public LimitedKey limitsOf(ObjectHandle object) {
+        ObjectHandle holder = limitHolderOf(object);
+        return holder.equals(object) ? limits.key(object) : limits.key(object).countedAs(limits.key(holder));
+    }
+
+    public Optional<ScheduledDeletion> deletionOf(ObjectHandle object) {
+        return versions.deletions().isEmpty()
+                ? Optional.empty()
+                : versions.of(mainOf(object)).flatMap(it -> versions.deletionOf(it.series()));
+    }
+
+    /** All parts of all versions of the key that has this object, or had it as its first version. */
+    public Stream<ObjectHandle> wholeKeyOf(ObjectHandle object) {
+        ObjectHandle series =
+                versions.of(mainOf(object)).map(VersionRecord::series).orElse(object);
+        return versions.bySeries().members(series.value()).flatMap(this::withCompanions);
     }
 
     public KeyLifecycles withParts(Collection<PartRecord> changed) {
@@ -133,7 +211,12 @@ public record KeyLifecycles(
         if (record.holds().contains(KeyHold.OPERATOR)) {
             return Optional.of(KeyRefusal.DISABLED_BY_OPERATOR);
         }
-        return record.isSuspendedByOperator() ? Optional.of(KeyRefusal.SUSPENDED_BY_OPERATOR) : Optional.empty();
+        if (record.isSuspendedByOperator()) {
+            return Optional.of(KeyRefusal.SUSPENDED_BY_OPERATOR);
+        }
+        // Certificates have no constraints, so they can still be renewed.
+        return Optional.of(KeyRefusal.NEEDS_APPROVAL)
+                .filter(_ -> states.of(object).constraints().ofKey().needsApproval());
     }
 
     /** Why the object must not be destroyed, whatever the grants. The certificates of a protected key can be replaced. */

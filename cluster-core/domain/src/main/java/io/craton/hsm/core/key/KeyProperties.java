@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -205,8 +206,7 @@ public final class KeyProperties {
             // The token sets CKA_SIGN by default, but no mechanism signs with these keys.
             KeyPurpose.SIGN.put(key, objectClass, false);
         }
-        Set<KeyPurpose> chosen =
-                purposes.isEmpty() ? Set.of(type == KeyType.AES ? KeyPurpose.ENCRYPT : possible.getFirst()) : purposes;
+        Set<KeyPurpose> chosen = purposesOf(type);
         // Among several possible purposes of a key that is not bound, the token chooses the default.
         if (!purposes.isEmpty() || possible.size() == 1 || binding != null) {
             possible.forEach(it -> it.put(key, objectClass, chosen.contains(it)));
@@ -248,5 +248,31 @@ public final class KeyProperties {
                 binding,
                 edits,
                 Stream.concat(then.stream(), more.stream()).toList());
+    }
+
+    /**
+     * For a key that an operator generates. It has one purpose, unless several are chosen. A key that only encrypts is
+     * bound by default, because decrypting with AES-CTR or raw RSA makes new ciphertexts and signatures.
+     *
+     * @param isBound null for the default
+     */
+    public KeyProperties separated(KeyType type, @Nullable Boolean isBound) {
+        Set<KeyPurpose> chosen = purposesOf(type);
+        boolean onlyEncrypts = chosen.equals(Set.of(KeyPurpose.ENCRYPT));
+        KeyProperties single = withPurposes(chosen);
+        if (!Objects.requireNonNullElse(isBound, onlyEncrypts)) {
+            return single;
+        }
+        // Azure's external key manager wraps data, not objects of the token.
+        return chosen.contains(KeyPurpose.ENCRYPT) ? single.bound(Algorithm.AES_KW, Algorithm.AES_KWP) : single.bound();
+    }
+
+    private Set<KeyPurpose> purposesOf(KeyType type) {
+        return purposes.isEmpty()
+                ? Set.of(
+                        type == KeyType.AES
+                                ? KeyPurpose.ENCRYPT
+                                : KeySpec.purposesOf(type).getFirst())
+                : purposes;
     }
 }

@@ -13,7 +13,7 @@ public sealed interface KeyQuestion {
     record Find(KeySelector selector) implements KeyQuestion {}
 
     /** @param labelPart text that a label must contain, ignoring case, or a whole ID in hexadecimal; empty for all keys */
-    record ListPage(String labelPart, ObjectHandle after, int limit) implements KeyQuestion {}
+    record ListPage(KeyGroup group, String labelPart, ObjectHandle after, int limit) implements KeyQuestion {}
 
     record ListObjects(ObjectQuery query) implements KeyQuestion {}
 
@@ -33,6 +33,9 @@ public sealed interface KeyQuestion {
     record PlanSuccessor(KeyTarget target, Optional<VersionOptions> options, Octets id, boolean isSupplied)
             implements KeyQuestion {}
 
+    /** Only for operators. */
+    record ListDeleted(Optional<String> name, ObjectHandle after) implements KeyQuestion {}
+
     record ListDue(HandleIndex.Entry after) implements KeyQuestion {}
 
     /** One kind of answer for each question, and two for refusals. */
@@ -50,6 +53,8 @@ public sealed interface KeyQuestion {
 
     /** @param plan empty for what no mechanism generates, such as a secret */
     record Planned(Key.Version current, Optional<Successor> plan) implements Answer {}
+
+    record DeletedListed(DeletedPage page) implements Answer {}
 
     record DueListed(DueKeys due) implements Answer {}
 

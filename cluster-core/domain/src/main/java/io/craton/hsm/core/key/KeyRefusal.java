@@ -2,6 +2,7 @@ package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Reason;
+import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.KeyTags;
@@ -73,10 +74,18 @@ public enum KeyRefusal implements Reason.WithFault {
     DELETION_PROTECTED(
             "Deletion is not allowed for this key. An application can allow it in the key's configuration, and an"
                     + " operator by removing the constraint deletion-protection."),
+    SET_BY_OTHER(
+            "An operator or another application has set this restriction or schedule. Only its author or an operator can"
+                    + " lift it."),
+    NEEDS_APPROVAL("The key needs approval for each use. Only an operator can change, rotate or destroy it."),
+    TOO_MANY_COPIES(Fault.DEVICE_MEMORY, "The key has " + DuplicatedKeys.MAX_COPIES + " copies. Destroy some."),
+    TOO_LARGE_TO_DESTROY("The key has too many versions and copies for one change. Destroy some old versions first."),
+    NOT_AMONG_DELETED(
+            Fault.OBJECT_HANDLE_INVALID, "The token keeps no such deleted key. It was erased, or has been undeleted."),
+    UNDELETE_KEY_FIRST("This is an earlier version or a copy of a key that was deleted too. Undelete that key first."),
     CANNOT_NEED_APPROVAL("Only a secret or private key can require approval. For a copy, require it for the original,"
             + " or generate a new key."),
-    LIMIT_ON_COPY("This key is a copy, so a limit would miss its original and the other copies. Limit the original,"
-            + " which stops all its copies, or generate a new key."),
+    LIMIT_ON_COPY("This object counts under the limits of its key. Change them on the current version of that key."),
     IMPORT_ONLY("This imported key does not allow generated versions. Import the next version."),
     NOT_MODIFIABLE("The key or secret is not modifiable (CKA_MODIFIABLE)."),
     INVALID_MINIMUM(

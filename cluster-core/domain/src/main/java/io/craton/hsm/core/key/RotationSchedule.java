@@ -1,15 +1,25 @@
 package io.craton.hsm.core.key;
 
+import io.craton.hsm.core.usage.KeyUser;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * When a key is rotated without an operator.
  *
  * @param overlapMillis how long the previous version stays active
+ * @param isOverlapChosen see {@link Overlap}
  * @param isStaged whether every successor waits for an operator, even if the key has no certificate
  * @param dueMillis the cluster time of the next rotation
+ * @param author empty if the token does not know who has set it
  */
-public record RotationSchedule(long everyMillis, long overlapMillis, boolean isStaged, long dueMillis) {
+public record RotationSchedule(
+        long everyMillis,
+        long overlapMillis,
+        boolean isOverlapChosen,
+        boolean isStaged,
+        long dueMillis,
+        Optional<KeyUser> author) {
     /** Ten years, for the interval and the overlap. */
     public static final long MAX_MILLIS = Duration.ofDays(3_660).toMillis();
 
@@ -21,6 +31,7 @@ public record RotationSchedule(long everyMillis, long overlapMillis, boolean isS
 
     /** The interval starts again, so a key that was overdue for long is rotated only once. */
     public RotationSchedule restartedAt(long nowMillis) {
-        return new RotationSchedule(everyMillis, overlapMillis, isStaged, nowMillis + everyMillis);
+        return new RotationSchedule(
+                everyMillis, overlapMillis, isOverlapChosen, isStaged, nowMillis + everyMillis, author);
     }
 }

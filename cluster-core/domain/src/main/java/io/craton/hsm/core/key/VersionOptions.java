@@ -10,7 +10,7 @@ import java.util.List;
  * @param ifVersion the number that the current version must have, so that only the first of several requests counts; or
  *     {@link #ANY_VERSION}. In that case, a supplied key pair that the key already has adds no version.
  * @param overlapMillis how long the previous version stays active
- * @param prefersSchedule whether the overlap of the key's schedule comes first, if it has one
+ * @param prefersSchedule whether the overlap of the key's schedule comes first, if it has one. Otherwise the caller has chosen the overlap.
  * @param edits of the texts and the constraints of the new version
  * @param size of a generated version, for {@link Successor#resized}; choosing one needs the right to create such a key
  * @param then changes of the new version that are made together with it, with the rights that they need
@@ -55,6 +55,10 @@ public record VersionOptions(
     /** Whatever the key's schedule says. */
     public VersionOptions overlap(Duration chosen) {
         return new VersionOptions(ifVersion, chosen.toMillis(), false, staging, edits, size, then, pinned);
+    }
+
+    public VersionOptions overlap(Overlap given) {
+        return given.isChosen() ? overlap(given.period()) : defaultOverlap(given.period());
     }
 
     /** Unless the key has a schedule. */

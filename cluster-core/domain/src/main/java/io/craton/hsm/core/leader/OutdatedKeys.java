@@ -49,7 +49,7 @@ public final class OutdatedKeys {
             case TokenEvent.KeyRotated it
             when it.objects().isEmpty() ->
                 it.versions().stream().map(VersionRecord::series).filter(this::isOlder);
-            case TokenEvent.DeletionScheduled it -> Stream.of(it.series()).filter(this::isOlder);
+
             case TokenEvent _ -> Stream.empty();
         };
     }

@@ -6,7 +6,6 @@ import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.VersionRecord;
-import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.SearchDigests;
 import io.craton.hsm.core.token.ObjectReader;
@@ -102,12 +101,12 @@ public final class ReadSet {
     }
 
     private final class Recorder implements ObjectReader {
-        /** A copy follows the state of its originals. */
+        /** A copy follows the state of its original. */
         @Override
         public Optional<Attributes> read(StoredObject object) {
             Optional<Attributes> attributes = keys.reader().read(object);
             objects.add(object.handle());
-            attributes.map(KeyCopies::originals).ifPresent(objects::addAll);
+            keys.originalOf(object.handle()).ifPresent(objects::add);
             return attributes;
         }
 
@@ -118,6 +117,11 @@ public final class ReadSet {
                 objects.add(object);
                 candidates++;
             });
+        }
+
+        @Override
+        public List<Long> storedForms(List<Long> wanted) {
+            return keys.reader().storedForms(wanted);
         }
 
         @Override

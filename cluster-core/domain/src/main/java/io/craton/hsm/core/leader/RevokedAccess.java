@@ -2,6 +2,7 @@ package io.craton.hsm.core.leader;
 
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Collects what a batch of events revokes from lease holders, so that it can be sent in one message. */
@@ -113,8 +115,21 @@ public final class RevokedAccess {
                 // These revoke nothing, but lease holders still get the new stamp.
             }
         }
+        objects.addAll(followers(List.copyOf(objects.subList(earlier, objects.size())), event, before.lifecycles()));
         mark(objects.subList(earlier, objects.size()), before, after);
         return !(event instanceof TokenEvent.LoggedIn);
+    }
+
+    /** Copies follow their originals, and all parts of a key follow its limits and its deletion. */
+    private static List<ObjectHandle> followers(List<ObjectHandle> changed, TokenEvent event, KeyLifecycles keys) {
+        boolean isOfWholeKey =
+                event instanceof TokenEvent.LimitsChanged || event instanceof TokenEvent.DeletionScheduled;
+        return changed.stream()
+                .flatMap(it -> isOfWholeKey ? Stream.concat(Stream.of(it), keys.wholeKeyOf(it)) : Stream.of(it))
+                .flatMap(it -> Stream.concat(Stream.of(it), keys.duplicates().copiesOf(it)))
+                .distinct()
+                .filter(Predicate.not(Set.copyOf(changed)::contains))
+                .toList();
     }
 
     private void mark(List<ObjectHandle> changed, TokenState before, TokenState after) {

@@ -1,78 +1,57 @@
 package io.craton.hsm.core.lifecycle;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
- * Links a copy to the token keys that it descends from, so that a copy made in advance does not escape a change of
- * state. CKA_VENDOR_COPY_OF holds their handles, oldest first, each as eight bytes in big-endian order.
+ * CKA_VENDOR_COPY_OF, which marks a key as a copy. A session object names in it the token key that it was made from, and so does
+ * a new token object. The token then records the link in {@link DuplicatedKeys}, and stores the attribute empty.
  */
 public final class KeyCopies {
-    /** A key with this many originals cannot be copied again. Each costs a lookup at every use. */
-    public static final int MAX_ORIGINALS = 32;
-
     private KeyCopies() {}
 
-    public static List<ObjectHandle> originals(Attributes key) {
-        Optional<Octets> handles = key.bytes(AttributeType.VENDOR_COPY_OF);
-        if (handles.isEmpty()) {
-            return List.of();
-        }
-        List<ObjectHandle> originals = new ArrayList<>();
-        for (ByteBuffer rest = ByteBuffer.wrap(handles.get().toByteArray()); rest.remaining() >= Long.BYTES; ) {
-            originals.add(new ObjectHandle(rest.getLong()));
-        }
-        return List.copyOf(originals);
+    /** The token key that the attribute names. */
+    public static Optional<ObjectHandle> source(Attributes key) {
+        return key.bytes(AttributeType.VENDOR_COPY_OF)
+                .filter(it -> it.length() >= Long.BYTES)
+                .map(it -> new ObjectHandle(ByteBuffer.wrap(it.toByteArray()).getLong(it.length() - Long.BYTES)));
     }
 
-    /** Whether a copy of a token key would get a limit, which its original and the other copies would escape. */
-    public static boolean limitsACopy(Attributes key, KeyLimits before, KeyLimits after) {
-        return !originals(key).isEmpty() && !before.limits().containsAll(after.limits());
-    }
-
-    /**
-     * The attributes with other handles for the originals. An original without a new handle is dropped. A copy keeps its
-     * list even if that becomes empty, because other copies may still have its value.
-     */
-    public static Attributes renumbered(Attributes key, Function<ObjectHandle, Optional<ObjectHandle>> number) {
-        if (!key.has(AttributeType.VENDOR_COPY_OF)) {
-            return key;
-        }
-        List<ObjectHandle> originals = originals(key).stream()
-                .limit(MAX_ORIGINALS)
-                .flatMap(original -> number.apply(original).stream())
-                .toList();
-        ByteBuffer handles = ByteBuffer.allocate(originals.size() * Long.BYTES);
-        originals.forEach(original -> handles.putLong(original.value()));
-        return key.toBuilder()
-                .put(AttributeType.VENDOR_COPY_OF, Octets.wrap(handles.array()))
-                .build();
-    }
-
-    /** The attributes to store for a copy of the token key {@code source}. Refused: ACTION_PROHIBITED. */
-    public static Outcome<Attributes> linked(Attributes copy, ObjectHandle source) {
-        List<ObjectHandle> earlier = originals(copy);
-        if (earlier.size() >= MAX_ORIGINALS) {
-            return Outcome.refused(Fault.ACTION_PROHIBITED);
-        }
-        ByteBuffer handles = ByteBuffer.allocate((earlier.size() + 1) * Long.BYTES);
-        earlier.forEach(original -> handles.putLong(original.value()));
-        return Outcome.done(copy.toBuilder()
+    /** The attributes to store for a copy of the token key {@code source}, whose state it follows and does not keep. */
+    public static Attributes linked(Attributes copy, ObjectHandle source) {
+        return copy.toBuilder()
                 .remove(AttributeType.VENDOR_KEY_STATE)
                 .remove(AttributeType.VENDOR_DEACTIVATION_TIME)
                 .put(
                         AttributeType.VENDOR_COPY_OF,
-                        Octets.wrap(handles.putLong(source.value()).array()))
-                .build());
+                        Octets.wrap(ByteBuffer.allocate(Long.BYTES)
+                                .putLong(source.value())
+                                .array()))
+                .build();
+    }
+
+    /** The attributes of a copy that names no other key. */
+    public static Attributes unlinked(Attributes copy) {
+        return copy.toBuilder().put(AttributeType.VENDOR_COPY_OF, Octets.EMPTY).build();
+    }
+
+    /** The attributes with other handles in the attribute. A backup of version 1.0.0 has all ancestors of a copy there. */
+    public static Attributes renumbered(Attributes key, UnaryOperator<ObjectHandle> number) {
+        Octets listed = key.bytes(AttributeType.VENDOR_COPY_OF).orElse(Octets.EMPTY);
+        ByteBuffer handles = ByteBuffer.wrap(listed.toByteArray());
+        for (int at = 0; at + Long.BYTES <= listed.length(); at += Long.BYTES) {
+            handles.putLong(
+                    at, number.apply(new ObjectHandle(handles.getLong(at))).value());
+        }
+        return listed.isEmpty()
+                ? key
+                : key.toBuilder()
+                        .put(AttributeType.VENDOR_COPY_OF, Octets.wrap(handles.array()))
+                        .build();
     }
 }

@@ -9,14 +9,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * The recorded states, holds and constraints of the keys of a token. Immutable.
  *
- * @param destroyed the keys in {@code records} that no longer exist and were never copied. Their records are only
- *     history. Those of destroyed keys that {@linkplain DuplicatedKeys were copied} stay for ever, and are not listed.
+ * @param destroyed the keys in {@code records} that no longer exist. Their records are only history.
  * @param byTime the keys, by the time of their last change
  */
 public record KeyStates(
@@ -84,47 +82,21 @@ public record KeyStates(
         return replaced(object, Optional.of(of(object).with(constraints)).filter(it -> !it.equals(StateRecord.NONE)));
     }
 
-    /** The constraints of the key, and of the keys that it was copied from. */
-    public VersionConstraints constraintsWithOriginals(ObjectHandle key, Attributes stored) {
-        return KeyCopies.originals(stored).stream()
-                .map(original -> of(original).constraints().ofVersion())
-                .reduce(of(key).constraints().ofVersion(), VersionConstraints::and);
-    }
-
     /** Adds the record of the key to its stored attributes, where {@link KeyValidity#of} finds it. */
     public Attributes overlay(ObjectHandle key, Attributes stored) {
-        StateRecord record = records.get(key);
-        return record == null ? stored : record.validity().addedTo(started(record, stored));
+        return of(key).addedTo(stored);
     }
 
-    /** Like {@link #overlay}, and includes the records of the keys that this one was copied from. */
-    public Attributes overlayWithOriginals(ObjectHandle key, Attributes stored) {
-        return overlayWithOriginals(key, stored, StateRecord::validity);
+    public KeyStates with(ObjectHandle object, StateRecord record) {
+        return replaced(object, Optional.of(record).filter(it -> !it.equals(StateRecord.NONE)));
     }
 
-    /** What the state of the key would follow from without holds and constraints. Changes of state apply to this. */
-    public KeyValidity validityWithoutHolds(ObjectHandle key, Attributes stored) {
-        return KeyValidity.of(overlayWithOriginals(
-                key, stored, record -> record.withoutHolds().validity()));
+    /** Gives an object that was deleted its record again. */
+    public KeyStates revived(ObjectHandle object, StateRecord record) {
+        return replaced(object, Optional.empty()).with(object, record);
     }
 
-    private Attributes overlayWithOriginals(
-            ObjectHandle key, Attributes stored, Function<StateRecord, KeyValidity> validity) {
-        KeyValidity recorded = validity.apply(of(key));
-        for (ObjectHandle original : KeyCopies.originals(stored)) {
-            recorded = recorded.and(validity.apply(of(original)));
-        }
-        return recorded.addedTo(started(of(key), stored));
-    }
-
-    private static Attributes started(StateRecord record, Attributes stored) {
-        return record.earlyStartMillis()
-                .filter(millis -> millis < KeyDates.startMillis(stored))
-                .map(millis -> KeyDates.startedAt(stored, millis))
-                .orElse(stored);
-    }
-
-    /** What remains after an object without copies was destroyed. */
+    /** What remains after an object was destroyed. */
     public KeyStates without(ObjectHandle object) {
         if (!records.containsKey(object)) {
             return this;

@@ -6,6 +6,7 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.separation.UseEffects;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
@@ -51,6 +52,10 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis, V
         return (endsEarlier ? all.put(AttributeType.VENDOR_DEACTIVATION_TIME, endMillis) : all).build();
     }
 
+    public KeyValidity withoutStart() {
+        return new KeyValidity(recorded, Long.MIN_VALUE, endMillis, constraints);
+    }
+
     public KeyValidity with(VersionConstraints changed) {
         return new KeyValidity(recorded, startMillis, endMillis, changed);
     }
@@ -67,7 +72,7 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis, V
 
     /** What applies to the signature of the key's own certificate or certificate request. */
     public KeyValidity forProofOfPossession() {
-        return awaitsActivation() ? new KeyValidity(recorded, Long.MIN_VALUE, endMillis, constraints) : this;
+        return awaitsActivation() ? withoutStart() : this;
     }
 
     public boolean dependsOnTime() {
@@ -98,11 +103,18 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis, V
     }
 
     public KeyState stateAt(long millis) {
-        if (constraints.checkEnabled(millis).isPresent()) {
+        if (Stop.BELOW_MINIMUM_VERSION.appliesTo(this, millis) || Stop.SOFT_DELETED.appliesTo(this, millis)) {
             return KeyState.DISABLED;
         }
         KeyState state = unconstrainedStateAt(millis);
-        return state == KeyState.ACTIVE && constraints.checkProtects(millis).isPresent() ? KeyState.RESTRICTED : state;
+        if (state == KeyState.ACTIVE) {
+            for (Stop stop : Stop.ALL) {
+                if (stop.appliesTo(this, millis) && stop.refuses(Operation.SIGN)) {
+                    return KeyState.RESTRICTED;
+                }
+            }
+        }
+        return state;
     }
 
     /** The state that the key has if its constraints are lifted. */
@@ -116,24 +128,32 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis, V
         return millis < startMillis ? KeyState.PRE_ACTIVE : recorded;
     }
 
-    /**
-     * The rule that forbids this use, if any. No state makes a key usable before its start. A suspended key does nothing
-     * that amounts to an operation which it does not permit. The other states cannot be lifted, so they keep the uses that
-     * are the only way to read existing data.
-     */
-    public Optional<KeyRule> checkUse(Attributes key, Operation operation, UseEffects effects, long millis) {
-        KeyState state = stateAt(millis);
-        boolean doesMore = recorded == KeyState.SUSPENDED
-                ? !effects.needPermission(key).stream().allMatch(state::permits)
-                : effects.alwaysInclude(Operation.SIGN);
-        return state.permits(operation) && millis >= startMillis && !doesMore ? Optional.empty() : checkActive(millis);
+    /** Every reason why the key refuses some operation at this time, apart from its list of permitted ones. */
+    public List<Stop> stopsAt(long millis) {
+        return Stop.ALL.stream().filter(it -> it.appliesTo(this, millis)).toList();
     }
 
-    /** The rule of the state or the constraints that forbids an operation which is computed outside the token, if any. */
+    /**
+     * Decides whether a key may be used. Returns the rule that forbids it, if any.
+     *
+     * @param operation as the list of permitted operations knows it
+     * @param effects what else the use amounts to
+     */
+    public Optional<KeyRule> verdict(Attributes key, Operation operation, UseEffects effects, long millis) {
+        for (Stop stop : Stop.ALL) {
+            if (stop.appliesTo(this, millis) && (stop.refuses(operation) || stop.refuses(key, effects))) {
+                return Optional.of(stop.rule());
+            }
+        }
+        boolean isListed = !constraints.narrowsOperations()
+                || (constraints.permits(operation)
+                        && effects.needPermission(key).stream().allMatch(constraints::permits));
+        return isListed ? Optional.empty() : Optional.of(KeyRule.OPERATION_NOT_PERMITTED);
+    }
+
+    /** The {@link #verdict} on an operation that is computed outside the token. */
     public Optional<KeyRule> checkOutsideUse(Operation operation, long millis) {
-        boolean isPermitted = stateAt(millis).permits(operation) && millis >= startMillis;
-        return (isPermitted ? Optional.<KeyRule>empty() : checkActive(millis))
-                .or(() -> constraints.checkUse(operation, millis));
+        return verdict(Attributes.NONE, operation, UseEffects.NONE, millis);
     }
 
     /** The rule that forbids a change or a copy, if any. A stopped key keeps only the uses that it had. */
@@ -149,15 +169,10 @@ public record KeyValidity(KeyState recorded, long startMillis, long endMillis, V
 
     /** The rule that forbids a use that needs an active key, if any. */
     public Optional<KeyRule> checkActive(long millis) {
-        return switch (stateAt(millis)) {
-            case ACTIVE -> Optional.empty();
-            case PRE_ACTIVE -> Optional.of(KeyRule.KEY_PRE_ACTIVE);
-            case SUSPENDED -> Optional.of(KeyRule.KEY_SUSPENDED);
-            case DEACTIVATED, DESTROYED -> Optional.of(KeyRule.KEY_DEACTIVATED);
-            case COMPROMISED -> Optional.of(KeyRule.KEY_COMPROMISED);
-            case DISABLED -> isDisabled() ? Optional.of(KeyRule.KEY_DISABLED) : constraints.checkEnabled(millis);
-            case RESTRICTED -> constraints.checkProtects(millis);
-        };
+        return stopsAt(millis).stream()
+                .filter(it -> it.refuses(Operation.SIGN))
+                .map(Stop::rule)
+                .findFirst();
     }
 
     /**

@@ -8,9 +8,14 @@ import java.nio.charset.StandardCharsets;
  *
  * @param to active, suspended, deactivated or compromised
  * @param by the time is cluster time; for a scheduled deactivation, it is when that takes effect
+ * @param isPostponable whether this is the end of an overlap that nobody chose
  */
-public record StateChange(KeyState to, String reason, UserAndTime by) {
+public record StateChange(KeyState to, String reason, UserAndTime by, boolean isPostponable) {
     public static final int MAX_REASON_BYTES = 256;
+
+    public StateChange(KeyState to, String reason, UserAndTime by) {
+        this(to, reason, by, false);
+    }
 
     /** How a change applies to a key. */
     public enum Effect {

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.lifecycle;
 
+import io.craton.hsm.core.object.Attributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
  * @param scheduledEnd the earliest scheduled deactivation
  * @param holds in their natural order
  * @param timesDisabled by operators. An approval to enable the key is bound to it, so that it lifts no later hold.
+ * @param authors who has set the restrictions that are in force, as far as that is known
  */
 public record StateRecord(
         Optional<StateChange> last,
@@ -18,9 +20,10 @@ public record StateRecord(
         Optional<StateChange> scheduledEnd,
         List<KeyHold> holds,
         long timesDisabled,
-        Constraints constraints) {
-    public static final StateRecord NONE =
-            new StateRecord(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), 0, Constraints.NONE);
+        Constraints constraints,
+        List<Restriction.Author> authors) {
+    public static final StateRecord NONE = new StateRecord(
+            Optional.empty(), Optional.empty(), Optional.empty(), List.of(), 0, Constraints.NONE, List.of());
 
     /** The state without regard to any date or hold. */
     public KeyState state() {
@@ -47,7 +50,13 @@ public record StateRecord(
             case IMMEDIATE ->
                 isTransition
                         ? new StateRecord(
-                                Optional.of(change), earlyStartMillis, scheduledEnd, holds, timesDisabled, constraints)
+                                Optional.of(change),
+                                earlyStartMillis,
+                                scheduledEnd,
+                                holds,
+                                timesDisabled,
+                                constraints,
+                                authors)
                         : this;
             case EARLY_START ->
                 isTransition || state() == KeyState.ACTIVE
@@ -57,21 +66,23 @@ public record StateRecord(
                                 scheduledEnd,
                                 holds,
                                 timesDisabled,
-                                constraints)
+                                constraints,
+                                authors)
                         : this;
             case CANCELLED_END ->
                 scheduledEnd.equals(Optional.of(change))
-                        ? new StateRecord(last, earlyStartMillis, Optional.empty(), holds, timesDisabled, constraints)
+                        ? new StateRecord(
+                                last, earlyStartMillis, Optional.empty(), holds, timesDisabled, constraints, authors)
                         : this;
             case SCHEDULED_END ->
                 change.atMillis() < validity().endMillis()
                         ? new StateRecord(
-                                last, earlyStartMillis, Optional.of(change), holds, timesDisabled, constraints)
+                                last, earlyStartMillis, Optional.of(change), holds, timesDisabled, constraints, authors)
                         : this;
         };
     }
 
-    StateRecord with(KeyHold hold, boolean isPlaced) {
+    public StateRecord with(KeyHold hold, boolean isPlaced) {
         return new StateRecord(
                 last,
                 earlyStartMillis,
@@ -80,18 +91,52 @@ public record StateRecord(
                         .filter(it -> it == hold ? isPlaced : holds.contains(it))
                         .toList(),
                 timesDisabled + (hold == KeyHold.OPERATOR && isPlaced ? 1 : 0),
-                constraints);
+                constraints,
+                authors);
     }
 
-    StateRecord withoutHolds() {
-        return new StateRecord(last, earlyStartMillis, scheduledEnd, List.of(), timesDisabled, constraints);
+    public StateRecord withoutHolds() {
+        return new StateRecord(last, earlyStartMillis, scheduledEnd, List.of(), timesDisabled, constraints, authors);
     }
 
-    StateRecord with(Constraints changed) {
-        return new StateRecord(last, earlyStartMillis, scheduledEnd, holds, timesDisabled, changed);
+    public StateRecord with(Constraints changed) {
+        return new StateRecord(last, earlyStartMillis, scheduledEnd, holds, timesDisabled, changed, authors);
     }
 
     public boolean isSuspendedByOperator() {
         return last.filter(StateChange::isSuspensionByOperator).isPresent();
+    }
+
+    public StateRecord with(List<Restriction.Author> changed) {
+        return new StateRecord(last, earlyStartMillis, scheduledEnd, holds, timesDisabled, constraints, changed);
+    }
+
+    /** Writes this record into the stored attributes of its key. */
+    public Attributes addedTo(Attributes stored) {
+        return validity()
+                .addedTo(earlyStartMillis
+                        .filter(millis -> millis < KeyDates.startMillis(stored))
+                        .map(millis -> KeyDates.startedAt(stored, millis))
+                        .orElse(stored));
+    }
+
+    /** The record of a copy that takes over the restrictions of another object. The stricter one of each applies. */
+    public StateRecord inheriting(StateRecord other) {
+        Constraints both = new Constraints(
+                constraints.ofKey().tightenedBy(other.constraints.ofKey()),
+                constraints.ofVersion().and(other.constraints.ofVersion()),
+                constraints.editedMillis());
+        return new StateRecord(
+                other.state().id() > state().id() ? other.last : last,
+                earlyStartMillis,
+                other.validity().endMillis() < validity().endMillis() ? other.scheduledEnd : scheduledEnd,
+                Stream.concat(holds.stream(), other.holds.stream())
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                Math.max(timesDisabled, other.timesDisabled),
+                both,
+                Restriction.bounded(
+                        Stream.concat(authors.stream(), other.authors.stream()).toList()));
     }
 }

@@ -1,10 +1,7 @@
 package io.craton.hsm.core.lifecycle;
 
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.core.object.rules.KeyRule;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 /**
  * What applications have set for one version of a key or secret. Unlike a change of state, each of these can be undone.
@@ -18,6 +15,7 @@ import java.util.Set;
  * @param permitted some of {@link #OPERATIONS}, in their order
  * @param minimum follows from the {@link KeyConstraints}; it is recorded here because copies follow this record
  * @param needsApproval the same
+ * @param awaitsDeletion whether the deletion of its key is scheduled. This is never stored with the version.
  */
 public record VersionConstraints(
         long notBeforeMillis,
@@ -27,7 +25,8 @@ public record VersionConstraints(
         boolean isDeleted,
         List<Operation> permitted,
         Minimum minimum,
-        boolean needsApproval) {
+        boolean needsApproval,
+        boolean awaitsDeletion) {
     /** The start of a period that has no start. */
     public static final long ALWAYS = Long.MIN_VALUE;
 
@@ -66,6 +65,40 @@ public record VersionConstraints(
         permitted = OPERATIONS.stream().filter(permitted::contains).toList();
     }
 
+    public VersionConstraints(
+            long notBeforeMillis,
+            long expiresMillis,
+            long processStartMillis,
+            long deletionMillis,
+            boolean isDeleted,
+            List<Operation> permitted,
+            Minimum minimum,
+            boolean needsApproval) {
+        this(
+                notBeforeMillis,
+                expiresMillis,
+                processStartMillis,
+                deletionMillis,
+                isDeleted,
+                permitted,
+                minimum,
+                needsApproval,
+                false);
+    }
+
+    public VersionConstraints awaitingDeletion() {
+        return new VersionConstraints(
+                notBeforeMillis,
+                expiresMillis,
+                processStartMillis,
+                deletionMillis,
+                isDeleted,
+                permitted,
+                minimum,
+                needsApproval,
+                true);
+    }
+
     /** These constraints, with what follows from those of the key for the version with this number. */
     public VersionConstraints following(KeyConstraints key, int number) {
         return new VersionConstraints(
@@ -92,7 +125,8 @@ public record VersionConstraints(
                 isDeleted || other.isDeleted,
                 permitted.stream().filter(other.permitted::contains).toList(),
                 minimum.compareTo(other.minimum) >= 0 ? minimum : other.minimum,
-                needsApproval || other.needsApproval);
+                needsApproval || other.needsApproval,
+                awaitsDeletion || other.awaitsDeletion);
     }
 
     public boolean dependsOnTime() {
@@ -122,49 +156,5 @@ public record VersionConstraints(
                     case DIGEST -> Operation.DERIVE;
                     case SIGN, VERIFY, ENCRYPT, DECRYPT, WRAP, UNWRAP, DERIVE, GENERATE, GENERATE_KEY_PAIR -> operation;
                 });
-    }
-
-    /** The rule that forbids every use, if any. */
-    Optional<KeyRule> checkEnabled(long millis) {
-        if (minimum.isOutOfUse()) {
-            return Optional.of(KeyRule.BELOW_MINIMUM_VERSION);
-        }
-        return isDeletedAt(millis) ? Optional.of(KeyRule.KEY_DISABLED) : Optional.empty();
-    }
-
-    /** The rule that forbids protecting new data, if any. */
-    Optional<KeyRule> checkProtects(long millis) {
-        if (minimum == Minimum.BELOW_ENCRYPTION) {
-            return Optional.of(KeyRule.BELOW_MINIMUM_VERSION);
-        }
-        boolean isInPeriod = millis >= notBeforeMillis && millis < expiresMillis;
-        return isInPeriod ? checkEnabled(millis) : Optional.of(KeyRule.KEY_OUTSIDE_PERIOD);
-    }
-
-    /**
-     * The rule that forbids one of the further operations that a use amounts to, if any. The end of the period does not,
-     * because the use may be the only way to read existing data.
-     */
-    public Optional<KeyRule> checkEffects(Set<Operation> operations, long millis) {
-        for (Operation operation : operations) {
-            if (!permits(operation)) {
-                return Optional.of(KeyRule.OPERATION_NOT_PERMITTED);
-            }
-            if (millis < processStartMillis && KeyState.RESTRICTED.permits(operation)) {
-                return Optional.of(KeyRule.KEY_OUTSIDE_PERIOD);
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** The rule that forbids the operation, if any. */
-    public Optional<KeyRule> checkUse(Operation operation, long millis) {
-        if (!permits(operation)) {
-            return Optional.of(KeyRule.OPERATION_NOT_PERMITTED);
-        }
-        if (!KeyState.RESTRICTED.permits(operation)) {
-            return checkProtects(millis);
-        }
-        return millis >= processStartMillis ? checkEnabled(millis) : Optional.of(KeyRule.KEY_OUTSIDE_PERIOD);
     }
 }

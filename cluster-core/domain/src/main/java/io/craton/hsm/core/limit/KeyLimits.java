@@ -168,6 +168,17 @@ public record KeyLimits(List<Limit> limits, long oneTimeKeys) {
                 oneTimeKeys);
     }
 
+    /** The stricter of each limit, and the one-time keys that either has. */
+    public KeyLimits and(KeyLimits other) {
+        KeyLimits both = new KeyLimits(limits, Math.max(oneTimeKeys, other.oneTimeKeys));
+        for (Limit limit : other.limits) {
+            both = limits.stream().anyMatch(it -> it.countsLike(limit) && it.max() <= limit.max())
+                    ? both
+                    : both.with(limit);
+        }
+        return both;
+    }
+
     public KeyLimits without(Predicate<Limit> removed) {
         return new KeyLimits(limits.stream().filter(removed.negate()).toList(), oneTimeKeys);
     }

@@ -7,6 +7,9 @@ public sealed interface LimitEvent {
     /** @param revokes whether nodes must drop the key, and the blocks that they hold for it */
     record KeyUpdated(ObjectHandle handle, LimitedKey key, boolean revokes) implements LimitEvent {}
 
+    /** Another version has become the current one; see {@link LimitLedger#moved}. */
+    record Moved(ObjectHandle from, ObjectHandle to) implements LimitEvent {}
+
     /** The token's group was restored or recovered; see {@link LimitLedger#inEpoch}. */
     record EpochBegan(long epoch) implements LimitEvent {}
 

@@ -3,7 +3,6 @@ package io.craton.hsm.core.limit;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.catalog.TokenTable;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.table.Table;
 import java.util.Map;
 
@@ -47,14 +46,24 @@ public record LimitLedger(
         return all;
     }
 
-    /** The attributes of an object as applications see them: with its limits. */
-    public Attributes shown(ObjectHandle handle, Attributes stored) {
-        return key(handle).limits().applyTo(stored);
+    /** Gives the limits and the counts of one object to another. Both keep their one-time keys. */
+    public LimitLedger moved(ObjectHandle from, ObjectHandle to) {
+        if (!key(from).isLimited()) {
+            return this;
+        }
+        LimitedKey taken = key(to).countedAs(key(from).withBlocksUsedUp());
+        return cleared(from).with(to, taken.with(taken.limits().and(key(to).limits())));
+    }
+
+    private LimitLedger cleared(ObjectHandle object) {
+        LimitedKey rest = key(object).countedAs(LimitedKey.UNLIMITED);
+        return rest.limits().isEmpty() ? without(object) : with(object, rest);
     }
 
     public LimitLedger after(LimitEvent event) {
         return switch (event) {
             case LimitEvent.KeyUpdated it -> with(it.handle(), it.key());
+            case LimitEvent.Moved it -> moved(it.from(), it.to());
             case LimitEvent.EpochBegan it -> inEpoch(it.epoch());
             case LimitEvent.StatefulSigningSet it -> new LimitLedger(keys, warned, epoch, it.isOn());
         };

@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -13,10 +14,45 @@ import org.pcollections.TreePMap;
  *
  * @param nextIndex the first one-time key of a stateful key that was never handed out
  * @param isIndexLost whether later one-time keys may have been used too, because the token was restored; permanent
+ * @param isSetByOperator whether an operator has set one of the limits
  */
 public record LimitedKey(
-        KeyLimits limits, PSortedMap<LimitedOperation, LimitCounter> counters, long nextIndex, boolean isIndexLost) {
-    public static final LimitedKey UNLIMITED = new LimitedKey(KeyLimits.NONE, TreePMap.empty(), 0, false);
+        KeyLimits limits,
+        PSortedMap<LimitedOperation, LimitCounter> counters,
+        long nextIndex,
+        boolean isIndexLost,
+        boolean isSetByOperator) {
+    public static final LimitedKey UNLIMITED = new LimitedKey(KeyLimits.NONE, TreePMap.empty(), 0, false, false);
+
+    /** One-time keys do not count as a limit. */
+    public boolean isLimited() {
+        return !limits.limits().isEmpty();
+    }
+
+    /** Whether the limits cover all versions. Only the Usage Limits that a KMIP client sets begin again with each, as KMIP defines. */
+    public boolean coverKey() {
+        return limits.limits().stream()
+                .anyMatch(it -> isSetByOperator || !it.operation().isGroup());
+    }
+
+    /** The limits and the counts of another object, with the one-time keys of this one. */
+    public LimitedKey countedAs(LimitedKey holder) {
+        return new LimitedKey(
+                new KeyLimits(holder.limits.limits(), limits.oneTimeKeys()),
+                holder.counters,
+                nextIndex,
+                isIndexLost,
+                holder.isSetByOperator);
+    }
+
+    /** The key after its open blocks were counted in full, because nodes can no longer return them. */
+    public LimitedKey withBlocksUsedUp() {
+        LimitedKey counted = this;
+        for (Map.Entry<LimitedOperation, LimitCounter> it : counters.entrySet()) {
+            counted = counted.with(it.getKey(), it.getValue().withBlocksUsedUp());
+        }
+        return counted;
+    }
 
     public LimitCounter counter(LimitedOperation operation) {
         return counters.getOrDefault(operation, LimitCounter.ZERO);
@@ -35,11 +71,11 @@ public record LimitedKey(
     }
 
     public LimitedKey with(KeyLimits changed) {
-        return new LimitedKey(changed, counters, nextIndex, isIndexLost);
+        return new LimitedKey(changed, counters, nextIndex, isIndexLost, isSetByOperator);
     }
 
     private LimitedKey with(LimitedOperation operation, LimitCounter counter) {
-        return new LimitedKey(limits, counters.plus(operation, counter), nextIndex, isIndexLost);
+        return new LimitedKey(limits, counters.plus(operation, counter), nextIndex, isIndexLost, isSetByOperator);
     }
 
     /** The key after a node's request. Equal to this key if nothing needs to be written. */
@@ -63,7 +99,7 @@ public record LimitedKey(
     public Outcome<LimitedKey> afterIndex() {
         return isIndexLost || nextIndex >= limits.oneTimeKeys()
                 ? Outcome.refused(Fault.KEY_EXHAUSTED)
-                : Outcome.done(new LimitedKey(limits, counters, nextIndex + 1, false));
+                : Outcome.done(new LimitedKey(limits, counters, nextIndex + 1, false, isSetByOperator));
     }
 
     /** Refused: ARGUMENTS_BAD if {@link LimitChange#problem} finds one. */
@@ -71,7 +107,12 @@ public record LimitedKey(
         if (change.problem(status(day)).isPresent()) {
             return Outcome.refused(Fault.ARGUMENTS_BAD);
         }
-        LimitedKey changed = with(change.applyTo(limits));
+        LimitedKey changed = new LimitedKey(
+                change.applyTo(limits),
+                counters,
+                nextIndex,
+                isIndexLost,
+                isSetByOperator || change instanceof LimitChange.SetLimits);
         LimitCounter counter = counter(change.operation()).on(day);
         return Outcome.done(
                 switch (change) {
@@ -97,7 +138,7 @@ public record LimitedKey(
      * are unknown, so every limited operation is blocked.
      */
     public LimitedKey restored() {
-        LimitedKey restored = new LimitedKey(limits, counters, nextIndex, limits.oneTimeKeys() > 0);
+        LimitedKey restored = new LimitedKey(limits, counters, nextIndex, limits.oneTimeKeys() > 0, isSetByOperator);
         for (LimitedOperation operation : LimitedOperation.values()) {
             if (limits.restrict(operation) || counters.containsKey(operation)) {
                 restored = restored.with(

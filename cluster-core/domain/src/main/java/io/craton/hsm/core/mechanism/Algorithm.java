@@ -352,6 +352,11 @@ public enum Algorithm {
         };
     }
 
+    /** Whether decryption refuses a ciphertext that was not made with the key. */
+    public boolean isAuthenticated() {
+        return unwrapsSafely() || this == CHACHA20_POLY1305;
+    }
+
     /** Whether a derived key contains all or part of its base key, so that one reveals the other. */
     public boolean containsBaseKey() {
         return this == CONCATENATED_KEY || this == XORED_KEY || this == EXTRACTED_KEY;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,11 +32,18 @@ public final class SearchDigests {
         PERMANENT_NAME,
         PLACEHOLDER_SUBJECT,
         /** A label with capital letters, in lower case. */
-        LOWER_CASE
+        LOWER_CASE,
+        /** The fingerprint of the value of a secret key. */
+        VALUE,
+        /** The start of the name of a secret, up to a slash. */
+        FOLDER
     }
 
-    /** Of the terms of one object: one of each kind, and those of its metadata. */
-    public static final int MAX_BYTES = Long.BYTES * (Kind.values().length + ObjectMetadata.MAX_TERMS);
+    /** The levels of folders that have terms. A list of a deeper folder reads its ancestor. */
+    private static final int MAX_FOLDERS = 4;
+
+    /** Of the terms of one object: one of each kind, and those of its folders and its metadata. */
+    public static final int MAX_BYTES = Long.BYTES * (Kind.values().length + MAX_FOLDERS + ObjectMetadata.MAX_TERMS);
 
     private SearchDigests() {}
 
@@ -45,6 +53,11 @@ public final class SearchDigests {
      * @param blind a keyed hash for a private object, whose label must not be guessable without the token's data key
      */
     public static Octets of(Attributes object, LongUnaryOperator blind) {
+        return of(object, Optional.empty(), blind);
+    }
+
+    /** @param fingerprint of the value of a secret key */
+    public static Octets of(Attributes object, Optional<Octets> fingerprint, LongUnaryOperator blind) {
         Stream<Long> stem = value(object, AttributeType.LABEL)
                 .filter(label -> !VersionLabels.stemOf(label).equals(label))
                 .map(label -> ofStem(NameKind.of(object), VersionLabels.stemOf(label)))
@@ -57,6 +70,9 @@ public final class SearchDigests {
                         choices(object, false).stream().flatMap(List::stream),
                         stem,
                         lowerCase,
+                        value(object, AttributeType.LABEL).filter(_ -> NameKind.of(object) == NameKind.SECRET).stream()
+                                .flatMap(it -> ofFolders(it).stream()),
+                        fingerprint.map(SearchDigests::ofValue).stream(),
                         ObjectMetadata.of(object).terms().stream().map(SearchDigests::ofMetadata))
                 .flatMap(Function.identity())
                 .mapToLong(blind::applyAsLong)
@@ -109,13 +125,30 @@ public final class SearchDigests {
         wanted.bytes(AttributeType.ID)
                 .filter(Octets::isEmpty)
                 .ifPresent(it -> choices.add(List.of(term(Kind.ID, 0, it))));
-        objectClass.ifPresent(it -> choices.add(List.of(term(Kind.CLASS, it.id(), Octets.EMPTY))));
+        objectClass.ifPresent(it -> choices.add(List.of(ofClass(it))));
         return choices;
     }
 
     /** The terms of the objects that have a label, with or without the suffix of a version, or as their permanent name. */
     public static List<Long> ofKeyName(NameKind kind, Octets name) {
         return List.of(term(Kind.LABEL, 0, name), ofStem(kind, name), term(Kind.PERMANENT_NAME, 0, name));
+    }
+
+    public static long ofClass(ObjectClass objectClass) {
+        return term(Kind.CLASS, objectClass.id(), Octets.EMPTY);
+    }
+
+    /** The terms of the folders of a secret with this name, the outermost first. */
+    public static List<Long> ofFolders(Octets name) {
+        return IntStream.range(0, name.length())
+                .filter(i -> name.at(i) == '/')
+                .limit(MAX_FOLDERS)
+                .mapToObj(i -> term(Kind.FOLDER, 0, Octets.copyOf(name.toByteArray(), 0, i)))
+                .toList();
+    }
+
+    public static long ofValue(Octets fingerprint) {
+        return term(Kind.VALUE, 0, fingerprint);
     }
 
     /** The terms of the objects that have a label in any case. */

@@ -16,7 +16,7 @@ import java.util.Set;
  */
 public final class UseEffects {
     /** A use that does nothing but its own operation. */
-    static final UseEffects NONE = new UseEffects(List.of());
+    public static final UseEffects NONE = new UseEffects(List.of());
 
     /**
      * @param imitated the effect exists for keys that have the operation with one of these; empty for all keys

@@ -150,7 +150,7 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
                                 .filter(it -> it.objectClass()
                                                 .filter(ObjectClass::holdsKeyMaterial)
                                                 .isPresent()
-                                        && !it.has(AttributeType.VENDOR_COPY_OF))
+                                        && keys.originalOf(main).isEmpty())
                                 .isPresent());
         return Optional.of(KeyRefusal.CANNOT_NEED_APPROVAL).filter(_ -> isUnprotectable);
     }

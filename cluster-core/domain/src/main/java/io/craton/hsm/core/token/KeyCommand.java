@@ -66,6 +66,7 @@ public sealed interface KeyCommand {
                     KeyChange.SetAttributes _,
                     KeyChange.MarkFetched _,
                     KeyChange.Purge _,
+                    KeyChange.OfDeleted _,
                     KeyChange.Rename _,
                     KeyChange.AssignAlias _,
                     KeyChange.Edit _,

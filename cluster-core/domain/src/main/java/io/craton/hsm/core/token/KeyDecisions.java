@@ -17,10 +17,13 @@ import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -79,11 +82,13 @@ final class KeyDecisions {
             case KeyChange.Destroy it ->
                 destroy(
                         it.allVersions() ? allVersions() : version(),
-                        keys.loss(key, it.allVersions(), access.by().user().isOperator()));
+                        keys.loss(key, it.allVersions(), access.by().user().isOperator()),
+                        it.erases());
             case KeyChange.DestroyObject _ -> destroyObject();
             case KeyChange.SetAttributes it -> objects().setAttributes(access, key, it.changes());
             case KeyChange.MarkFetched _ -> objects().markFetched(access, key);
             case KeyChange.Purge _ -> purge();
+            case KeyChange.OfDeleted _ -> Decision.refused(KeyRefusal.NOT_AMONG_DELETED);
             case KeyChange.DestroyIfDue _ -> destroyIfDue();
         };
     }
@@ -128,7 +133,8 @@ final class KeyDecisions {
             return Decision.refused(Fault.KEY_HANDLE_INVALID);
         }
         if (!(it.allVersions() ? allVersions() : List.of(key)).stream().allMatch(this::mayChangeState)) {
-            return Decision.refused(KeyRefusal.SUSPENDED_BY_OPERATOR);
+            boolean isOperators = keys.state().lifecycles().states().of(key).isSuspendedByOperator();
+            return Decision.refused(isOperators ? KeyRefusal.SUSPENDED_BY_OPERATOR : KeyRefusal.SET_BY_OTHER);
         }
         StateChange change = new StateChange(it.to(), it.reason(), now());
         Predicate<ObjectHandle> mayCover = other -> access.permits(Right.LIFECYCLE, keys.mainOf(other))
@@ -142,10 +148,18 @@ final class KeyDecisions {
                 : states.change(key, change, it.liftsMillis(), mayCover);
     }
 
-    /** Any other state permits something that a suspension does not, so only an operator ends an operator's suspension. */
+    /** Any other state permits something that a suspension does not, so only its author or an operator ends one. */
     private boolean mayChangeState(ObjectHandle object) {
-        return access.by().user().isOperator()
-                || !keys.state().lifecycles().states().of(object).isSuspendedByOperator();
+        KeyUser user = access.by().user();
+        return user.isOperator()
+                || keys.state()
+                        .lifecycles()
+                        .states()
+                        .of(object)
+                        .last()
+                        .filter(it ->
+                                it.to() == KeyState.SUSPENDED && !it.by().user().equals(user))
+                        .isEmpty();
     }
 
     /** False for a private or secret key, also if it is locked or destroyed. */
@@ -182,8 +196,9 @@ final class KeyDecisions {
     }
 
     private Stream<TokenEvent> holding(List<ObjectHandle> mains, KeyHold hold, boolean isPlaced) {
-        List<TokenEvent> events =
-                new KeyStateDecisions(keys).hold(mains, hold, isPlaced).toList();
+        List<TokenEvent> events = new KeyStateDecisions(keys)
+                .hold(mains, hold, isPlaced, other -> access.permits(Right.LIFECYCLE, other))
+                .toList();
         return hold == KeyHold.VERSION && !events.isEmpty()
                 ? Stream.concat(events.stream(), new EditDecisions(keys, clock.millis()).stamping(keys.mainOf(key)))
                 : events.stream();
@@ -209,7 +224,7 @@ final class KeyDecisions {
                         .flatMap(StoredObject::material)
                         .isPresent());
         return isKey
-                ? new LimitDecisions(clock.epoch()).change(keys, key, it.change(), clock.today())
+                ? new LimitDecisions(clock.epoch()).change(keys.state(), key, it.change(), clock.today())
                 : Decision.refused(KeyRefusal.NOT_A_KEY);
     }
 
@@ -258,32 +273,49 @@ final class KeyDecisions {
                 .filter(it -> clock.hasReached(it.dueMillis()))
                 .map(it -> keys.obstacle(key, it, clock.epoch())
                         .map(Decision::<TokenEvent>refused)
-                        .orElseGet(() -> destroy(allVersions(), Optional.empty())))
+                        .orElseGet(() -> destroy(allVersions(), Optional.empty(), !isKeptAfter(it))))
                 .orElseGet(() -> Decision.refused(KeyRefusal.NOT_DUE));
+    }
+
+    /** A short waiting period must not be a way to erase a key early. */
+    private boolean isKeptAfter(ScheduledDeletion deletion) {
+        return deletion.dueMillis() - deletion.by().atMillis()
+                < TimeUnit.DAYS.toMillis(keys.state().policy().keepDeletedDays());
     }
 
     private Decision<TokenEvent> purge() {
         return keys.deletionOf(key)
                 .map(it -> destroy(
-                        allVersions(), Optional.of(KeyRefusal.WAITING_PERIOD).filter(_ -> !it.isPurgeable())))
+                        allVersions(), Optional.of(KeyRefusal.WAITING_PERIOD).filter(_ -> !it.isPurgeable()), false))
                 .orElseGet(() -> Decision.refused(KeyRefusal.NOT_DELETED));
     }
 
     /** @param obstacle reported only to a requester that has the right to destroy */
-    private Decision<TokenEvent> destroy(List<ObjectHandle> mains, Optional<KeyRefusal> obstacle) {
-        List<ObjectHandle> objects = partsOf(mains);
+    private Decision<TokenEvent> destroy(List<ObjectHandle> mains, Optional<KeyRefusal> obstacle, boolean erases) {
+        // The current version has the name, so it comes first.
+        List<ObjectHandle> objects = partsOf(mains.stream()
+                .sorted(Comparator.comparing(keys::isOfOtherVersion))
+                .toList());
         return access.refusal(mains, Right.DESTROY)
                 .or(() -> protection(mains))
                 .or(() -> obstacle.map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> areDestroyable(objects)
-                        ? destroyedWithAliases(objects)
+                        ? oldestFirst(
+                                new DeletionDecisions(keys)
+                                        .delete(objects, Optional.of(now()).filter(_ -> !erases)),
+                                mains)
                         : Decision.refused(KeyRefusal.NOT_DESTROYABLE));
     }
 
-    private Decision<TokenEvent> destroyedWithAliases(List<ObjectHandle> parts) {
-        List<ObjectHandle> all = Stream.concat(parts.stream(), new NameDecisions(keys).endingWith(parts).stream())
-                .toList();
-        return Decision.accepted(new TokenEvent.PartsDestroyed(all), new Result.Objects(all));
+    /** An audit record lists only the first objects, and a restore needs one of them in its backup. */
+    private Decision<TokenEvent> oldestFirst(Decision<TokenEvent> deletion, List<ObjectHandle> mains) {
+        return deletion instanceof Decision.Accepted<TokenEvent>(var events, Result.Objects(List<ObjectHandle> all))
+                ? new Decision.Accepted<>(
+                        events,
+                        new Result.Objects(Stream.concat(partsOf(mains).stream(), all.stream())
+                                .distinct()
+                                .toList()))
+                : deletion;
     }
 
     private Decision<TokenEvent> destroyObject() {
@@ -294,7 +326,7 @@ final class KeyDecisions {
         return protection(object)
                 .or(() -> keys.lossOfObject(key).map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> areDestroyable(object)
-                        ? destroyedWithAliases(object)
+                        ? new DeletionDecisions(keys).deleteObject(key, now())
                         : Decision.refused(KeyRefusal.NOT_DESTROYABLE));
     }
 

@@ -11,7 +11,6 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.KeyStatus;
-import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -44,12 +43,13 @@ final class KeyStateDecisions {
                 || key.value() >>> 1 > state.objectCounter()) {
             return Optional.empty();
         }
-        Optional<Attributes> attributes =
-                state.outline(key).filter(object -> !object.isPrivate()).flatMap(keys.reader()::read);
+        TokenKeys shown = state.outline(key).filter(StoredObject::isPrivate).isPresent()
+                ? new TokenKeys(state, ObjectReader.NONE)
+                : keys;
         return Optional.of(new KeyStatus(
                 state.outline(key).isPresent(),
                 states().of(key),
-                validity(states(), key, attributes).with(keys.constraintsOf(key))));
+                shown.validityWithoutHolds(key).with(keys.constraintsOf(key))));
     }
 
     /**
@@ -64,7 +64,6 @@ final class KeyStateDecisions {
      */
     Decision<TokenEvent> change(
             ObjectHandle key, StateChange change, long liftsMillis, Predicate<ObjectHandle> mayCover) {
-        Optional<Attributes> attributes = keys.part(key).map(Key.Part::attributes);
 
         ObjectHandle main = keys.mainOf(key);
         Optional<Key.Part> readable = keys.part(main);
@@ -73,30 +72,31 @@ final class KeyStateDecisions {
         if ((readable.isEmpty() && needsDates) || !isKnownKey(key)) {
             return Decision.refused(Fault.USER_NOT_LOGGED_IN);
         }
-        List<ObjectHandle> covered = Stream.concat(
+        List<ObjectHandle> covered = Stream.of(
                         Stream.of(key),
                         readable.map(keys::sharingValueWith)
-                                .orElseGet(() -> Stream.concat(keys.keysOf(main), changedWithOnly(main))))
+                                .orElseGet(
+                                        () -> Stream.of(keys.keysOf(main), keys.familyOf(main), changedWithOnly(main))
+                                                .flatMap(Function.identity())),
+                        leakedWith(main, change))
+                .flatMap(Function.identity())
                 .distinct()
                 .filter(mayCover)
                 .limit(KeyStates.MAX_KEYS_AT_ONCE)
                 .filter(each -> change.to() != KeyState.ACTIVE || !isSuspendedAfter(each, liftsMillis))
                 .toList();
-        return change(key, attributes, covered, change, liftsMillis);
+        return change(key, covered, change, liftsMillis);
     }
 
     private Decision<TokenEvent> change(
-            ObjectHandle key,
-            Optional<Attributes> attributes,
-            List<ObjectHandle> covered,
-            StateChange change,
-            long liftsMillis) {
-        KeyState before = validity(states(), key, attributes).stateAt(change.atMillis());
+            ObjectHandle key, List<ObjectHandle> covered, StateChange change, long liftsMillis) {
+        KeyState before = keys.validityWithoutHolds(key).stateAt(change.atMillis());
         StateChange.Effect effect = before == KeyState.PRE_ACTIVE && change.to() == KeyState.ACTIVE
                 ? StateChange.Effect.EARLY_START
                 : StateChange.Effect.IMMEDIATE;
-        KeyState after = validity(states().with(covered, change, effect), key, attributes)
-                .stateAt(change.atMillis());
+        TokenState changed = state.withLifecycles(state.lifecycles().with(states().with(covered, change, effect)));
+        KeyState after =
+                new TokenKeys(changed, keys.reader()).validityWithoutHolds(key).stateAt(change.atMillis());
         if ((before != change.to() && !before.mayBecome(change.to()))
                 || after != change.to()
                 || liftsAnotherSuspension(key, change, liftsMillis)) {
@@ -131,7 +131,8 @@ final class KeyStateDecisions {
         List<ObjectHandle> covered = Stream.of(
                         mains.stream(),
                         mains.stream().flatMap(keys::keysOf),
-                        mains.stream().flatMap(this::relativesOf))
+                        mains.stream().flatMap(this::relativesOf),
+                        mains.stream().flatMap(it -> leakedWith(it, change)))
                 .flatMap(Function.identity())
                 .distinct()
                 .filter(mayCover)
@@ -139,6 +140,13 @@ final class KeyStateDecisions {
                 .limit(MAX_KEYS_OF_ALL_VERSIONS)
                 .toList();
         return recording(covered, change, StateChange.Effect.IMMEDIATE);
+    }
+
+    /** Only an operator reaches the secret keys of others this way: an application must not learn who has the same value. */
+    private Stream<ObjectHandle> leakedWith(ObjectHandle main, StateChange change) {
+        return change.to() == KeyState.COMPROMISED && change.by().user().isOperator()
+                ? keys.withValueOf(main)
+                : Stream.empty();
     }
 
     private boolean takesStop(ObjectHandle main, StateChange change) {
@@ -158,7 +166,7 @@ final class KeyStateDecisions {
     private Stream<ObjectHandle> relativesOf(ObjectHandle main) {
         return keys.part(main)
                 .map(keys::sharingValueWith)
-                .orElseGet(() -> changedWith(main))
+                .orElseGet(() -> Stream.concat(keys.familyOf(main), changedWith(main)))
                 .limit(KeyStates.MAX_KEYS_AT_ONCE);
     }
 
@@ -177,50 +185,63 @@ final class KeyStateDecisions {
     }
 
     /**
-     * Repeats a change that a restore has undone, for exactly one key and without reading it. Does nothing if the key is
+     * Repeats a change that a restore has undone, for one key and its original, without reading it. Does nothing if the key is
      * newer than the backup, or cannot take that state.
      */
     Decision<TokenEvent> repeat(ObjectHandle key, StateChange change) {
-        // Copies follow their original even after it was destroyed.
+
         boolean applies = state.outline(key)
                 .map(object -> object.material().isPresent()
                         || keys.reader()
                                 .read(object)
                                 .filter(it -> isKey(it) || it.has(AttributeType.VENDOR_METADATA))
                                 .isPresent())
-                .orElseGet(
-                        () -> change.to() != KeyState.SUSPENDED && status(key).isPresent());
+                .orElse(false);
         StateChange.Effect effect = StateChange.Effect.IMMEDIATE;
         return applies
                         && change.to() != KeyState.ACTIVE
                         && !states().of(key).after(change, effect).equals(states().of(key))
-                ? Decision.accepted(new TokenEvent.KeyStatesChanged(List.of(key), change, effect), Result.NOTHING)
+                ? Decision.accepted(
+                        new TokenEvent.KeyStatesChanged(
+                                Stream.concat(Stream.of(key), keys.originalOf(key).stream())
+                                        .toList(),
+                                change,
+                                effect),
+                        Result.NOTHING)
                 : Decision.unchanged();
     }
 
     /**
-     * The event that places or lifts a hold on the keys of these versions, if it matters. Copies follow them. An operator
-     * cannot name a destroyed original, so their hold on one of its copies also reaches the others.
+     * The event that places or lifts a hold on the keys of these versions, if it matters. Disabling a copy disables its original,
+     * which all copies follow.
+     *
+     * @param mayCover which originals and copies it may cover
      */
-    Stream<TokenEvent> hold(List<ObjectHandle> mains, KeyHold hold, boolean isPlaced) {
-        List<ObjectHandle> changed = mains.stream()
-                // A certificate can be archived.
-                .flatMap(main -> Stream.concat(
-                        isPlaced ? keys.keysOf(main) : keys.partsOf(main).stream(),
-                        hold == KeyHold.OPERATOR ? keys.destroyedOriginals(main) : Stream.empty()))
+    Stream<TokenEvent> hold(
+            List<ObjectHandle> mains, KeyHold hold, boolean isPlaced, Predicate<ObjectHandle> mayCover) {
+        // A certificate can be archived.
+        Stream<ObjectHandle> own =
+                mains.stream().flatMap(main -> isPlaced ? keys.keysOf(main) : keys.partsOf(main).stream());
+        Stream<ObjectHandle> related = mains.stream()
+                .filter(_ -> hold == KeyHold.OPERATOR || hold == KeyHold.APPLICATION)
+                .flatMap(main -> isPlaced ? keys.originalOf(main).stream() : keys.familyOf(main))
+                .filter(it -> !mains.contains(it) && mayCover.test(it))
+                .flatMap(keys::keysOf);
+        return Stream.concat(own, related)
                 .distinct()
                 .filter(part ->
                         states().of(part).holds().contains(hold) != isPlaced || (isPlaced && hold == KeyHold.OPERATOR))
-                .toList();
-        return changed.isEmpty() ? Stream.empty() : Stream.of(new TokenEvent.HoldChanged(changed, hold, isPlaced));
+                .gather(Gatherers.windowFixed(MAX_KEYS_OF_ALL_VERSIONS))
+                .map(changed -> new TokenEvent.HoldChanged(List.copyOf(changed), hold, isPlaced));
+    }
+
+    /** The same for only the keys of these versions. */
+    Stream<TokenEvent> hold(List<ObjectHandle> mains, KeyHold hold, boolean isPlaced) {
+        return hold(mains, hold, isPlaced, _ -> false);
     }
 
     private KeyStates states() {
         return state.lifecycles().states();
-    }
-
-    private static KeyValidity validity(KeyStates states, ObjectHandle key, Optional<Attributes> attributes) {
-        return states.validityWithoutHolds(key, attributes.orElse(Attributes.NONE));
     }
 
     private boolean isSuspendedAfter(ObjectHandle key, long millis) {
@@ -264,20 +285,22 @@ final class KeyStateDecisions {
         return recorded(state, it.objects(), state.lifecycles().states().with(it.objects(), it.hold(), it.isPlaced()));
     }
 
-    /** An original that no longer exists gets a record too, because its other copies follow it. */
+    /** Events of version 1.0.0 can name an original that no longer exists. Its record stays until its copies are converted. */
     private static TokenState recorded(TokenState state, List<ObjectHandle> changed, KeyStates after) {
         KeyLifecycles keys = state.lifecycles().with(after);
         for (ObjectHandle key : changed) {
             if (state.outline(key).isEmpty() && !after.destroyed().containsKey(key)) {
-                keys = keys.withDestroyedOriginal(key);
+                keys = keys.with(
+                        after.records().containsKey(key)
+                                ? keys.duplicates().with(key, false)
+                                : keys.duplicates().without(key));
             }
         }
         return state.withLifecycles(keys);
     }
 
     /**
-     * Records a copy or a token backup, unless it is known. Refused: OBJECT_HANDLE_INVALID for a copy of nothing, and
-     * DEVICE_MEMORY for the first copy of a key at {@link DuplicatedKeys#MAX_COPIED}.
+     * Records a copy or a token backup, unless it is known. Refused: OBJECT_HANDLE_INVALID for a copy of nothing.
      */
     static Decision<TokenEvent> duplicate(TokenState state, ObjectHandle object, boolean isBackup) {
         if (!isBackup && state.outline(object).isEmpty()) {
@@ -287,11 +310,8 @@ final class KeyStateDecisions {
         boolean isKnown = isBackup
                 ? DuplicatedKeys.isInBackup(object, known.backedUpTo())
                 : known.copied().containsKey(object);
-        if (isKnown) {
-            return Decision.unchanged();
-        }
-        return isBackup || known.copied().size() < DuplicatedKeys.MAX_COPIED
-                ? Decision.accepted(new TokenEvent.Duplicated(object, isBackup), Result.NOTHING)
-                : Decision.refused(Fault.DEVICE_MEMORY);
+        return isKnown
+                ? Decision.unchanged()
+                : Decision.accepted(new TokenEvent.Duplicated(object, isBackup), Result.NOTHING);
     }
 }

@@ -153,6 +153,9 @@ final class KeyTransaction {
             // The object may be gone, or be one that only a later backup has.
             case KeyCommand.Apply it
             when it.change() instanceof KeyChange.RepeatState && target.isPresent() -> apply(target.get(), it.change());
+            case KeyCommand.Apply it
+            when it.change() instanceof KeyChange.OfDeleted change && target.isPresent() ->
+                new Undeletion(this).decide(target.get(), change);
             case KeyCommand.Apply it -> findTarget(it.target()).flatMap(key -> apply(key, it.change()));
             case KeyCommand.AddVersion it ->
                 findTarget(it.target()).flatMap(key -> new VersionSequence(this).add(key, it));
@@ -239,13 +242,14 @@ final class KeyTransaction {
         PartDecisions.Creator creator =
                 new PartDecisions.Creator(new UserAndTime(by.user(), clock.millis()), by.grants(), by.cause());
         return each(creation.before(), this::apply)
-                .flatMap(_ -> add(PartDecisions.create(access().keys(), creator, objects, Optional.of(creation))))
+                .flatMap(_ -> add(authored(
+                        access(), PartDecisions.create(access().keys(), creator, objects, Optional.of(creation)))))
                 .flatMap(created -> followedBy(created, creation.then()));
     }
 
     /** The result lists the new objects. */
     Outcome<Result> addVersion(ObjectHandle key, KeyCommand.AddVersion command) {
-        return step(key, now -> new RotationDecisions(now, clock).add(key, command))
+        return step(key, now -> authored(now, new RotationDecisions(now, clock).add(key, command)))
                 .flatMap(added -> followedBy(
                         added, command.options().map(VersionOptions::then).orElse(List.of())));
     }
@@ -342,7 +346,11 @@ final class KeyTransaction {
     }
 
     private Outcome<Result> applyOne(ObjectHandle key, KeyChange.Single change) {
-        Outcome<Result> outcome = step(key, now -> new KeyDecisions(now, key, clock).apply(change));
+        Outcome<Result> outcome = step(key, now -> {
+            Decision<TokenEvent> decision = new KeyDecisions(now, key, clock).apply(change);
+            // Whoever has made a change that a restore repeats is not known.
+            return change instanceof KeyChange.RepeatEdit ? decision : authored(now, decision);
+        });
         switch (outcome) {
             case Outcome.Done<Result>(Result result) -> report(new KeyReport.Changed(key, change, objectsOf(result)));
             case Outcome.Refused<Result> it ->
@@ -390,6 +398,10 @@ final class KeyTransaction {
         return outcome;
     }
 
+    static Decision<TokenEvent> authored(KeyAccess now, Decision<TokenEvent> decision) {
+        return new Authorship(now.keys(), now.by().user()).checked(decision);
+    }
+
     private Outcome<Result> add(Decision<TokenEvent> decision) {
         return switch (decision) {
             case Decision.Accepted<TokenEvent>(List<TokenEvent> more, Result result) -> {
@@ -407,8 +419,13 @@ final class KeyTransaction {
 
     private void name(TokenKeys now, ObjectHandle object) {
         if (names.size() < ObjectName.MAX_PER_REQUEST && !names.containsKey(object)) {
-            now.part(object)
-                    .ifPresent(it -> names.put(object, new KeyReport.Name(object, ObjectName.of(it.attributes()))));
+            now.part(object).ifPresent(this::name);
+        }
+    }
+
+    void name(Key.Part object) {
+        if (names.size() < ObjectName.MAX_PER_REQUEST && object.attributes().size() > 0) {
+            names.putIfAbsent(object.handle(), new KeyReport.Name(object.handle(), ObjectName.of(object.attributes())));
         }
     }
 

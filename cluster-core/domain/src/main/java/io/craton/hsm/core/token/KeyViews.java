@@ -1,10 +1,14 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.Printable;
 import io.craton.hsm.core.access.Owner;
+import io.craton.hsm.core.catalog.ObjectCatalog;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.DeletedPage;
+import io.craton.hsm.core.key.Deletion;
 import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
@@ -20,7 +24,6 @@ import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.DuplicatedKeys;
-import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyDates;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
@@ -43,10 +46,12 @@ import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.core.x509.CertificateDates;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -105,6 +110,10 @@ public final class KeyViews {
             case KeyQuestion.Search it -> new KeyQuestion.Searched(search(it));
             case KeyQuestion.ReadState it -> status(it.key());
             case KeyQuestion.PlanSuccessor it -> plan(it);
+            case KeyQuestion.ListDeleted it ->
+                access.by().user().isOperator()
+                        ? new KeyQuestion.DeletedListed(deleted(it))
+                        : new KeyQuestion.Refused(KeyRefusal.OPERATORS_ONLY);
             case KeyQuestion.ListDue it -> new KeyQuestion.DueListed(due(it));
         };
     }
@@ -118,22 +127,21 @@ public final class KeyViews {
             case KeySelector.Named it -> labelled(it);
         };
         List<ObjectHandle> oldest = named.limit(TokenKeys.MAX_MATCHES + 1).toList();
-        List<ObjectHandle> found =
-                meant(oldest.stream()
-                                .limit(TokenKeys.MAX_MATCHES)
-                                .filter(access::sees)
-                                .toList())
-                        .stream()
-                        .map(part -> selector instanceof KeySelector.WithHandle ? part : firstSeenWith(part))
-                        .distinct()
-                        .limit(2)
-                        .toList();
+        List<ObjectHandle> found = meant(oldest.stream()
+                        .limit(TokenKeys.MAX_MATCHES)
+                        .filter(it -> access.sees(it) && isOfKind(it, selector))
+                        .toList())
+                .stream()
+                .map(part -> selector instanceof KeySelector.WithHandle ? part : firstSeenWith(part))
+                .distinct()
+                .limit(2)
+                .toList();
         if (found.size() == 1) {
             return key(found.getFirst())
                     .<KeyQuestion.Answer>map(KeyQuestion.Found::new)
                     .orElseGet(() -> new KeyQuestion.Refused(KeyRefusal.NO_SUCH_KEY));
         }
-        // The key may be behind objects that the requester cannot see.
+        // The key may be behind objects of the other kind, or that the requester cannot see.
         if (!found.isEmpty() || oldest.size() > TokenKeys.MAX_MATCHES) {
             return new KeyQuestion.Refused(KeyRefusal.AMBIGUOUS);
         }
@@ -161,23 +169,25 @@ public final class KeyViews {
 
     /** The exact spelling is not preferred, because another application could then put an item in front of the meant one. */
     private Stream<ObjectHandle> labelled(KeySelector.Named name) {
-        return ofKind(
-                name.kind(),
-                name.ignoresCase()
+        return (name.ignoresCase()
                         ? keys.labelledInAnyCase(name.label())
-                        : keys.having(AttributeType.LABEL, name.label()));
+                        : keys.having(AttributeType.LABEL, name.label()))
+                .map(Part::handle);
     }
 
-    private static Stream<ObjectHandle> ofKind(NameKind kind, Stream<Part> labelled) {
-        return labelled.limit(TokenKeys.MAX_MATCHES + 1)
-                .filter(it -> it.kind() == kind)
-                .map(Part::handle);
+    private boolean isOfKind(ObjectHandle object, KeySelector selector) {
+        Optional<NameKind> kind = switch (selector) {
+            case KeySelector.Named it -> Optional.of(it.kind());
+            case KeySelector.WithPermanentName _ -> Optional.of(NameKind.KEY);
+            case KeySelector.WithHandle _, KeySelector.WithId _, KeySelector.WithUid _ -> Optional.empty();
+        };
+        return kind.isEmpty() || keys.part(object).map(Part::kind).equals(kind);
     }
 
     private Stream<ObjectHandle> permanentlyNamed(Octets name) {
         List<ObjectHandle> holder = currentOf(keys.having(AttributeType.VENDOR_PERMANENT_NAME, name))
                 .toList();
-        return holder.isEmpty() ? ofKind(NameKind.KEY, keys.having(AttributeType.LABEL, name)) : holder.stream();
+        return holder.isEmpty() ? keys.having(AttributeType.LABEL, name).map(Part::handle) : holder.stream();
     }
 
     /** The current version of the key that these versions belong to. An imported key hides the data that stood for it. */
@@ -273,8 +283,6 @@ public final class KeyViews {
                         .flatMap(device -> state.outline(main.handle())
                                 .flatMap(StoredObject::deviceEntry)
                                 .map(entry -> new KeyDependencies.InDevice(device, entry.label()))),
-                KeyCopies.originals(main.attributes()).stream()
-                        .anyMatch(it -> !limits.key(it).limits().isEmpty()),
                 limits.signsStatefully());
     }
 
@@ -287,8 +295,7 @@ public final class KeyViews {
     }
 
     private Part shown(Part part, boolean isMain, boolean isDetailed) {
-        LimitedKey stored = state.lifecycles().limits().key(part.handle());
-        LimitedKey limited = state.lifecycles().limits().epoch() == clock.epoch() ? stored : stored.restored();
+        LimitedKey limited = new LimitDecisions(clock.epoch()).applyingTo(state, part.handle());
         Optional<LimitStatus> limits = Optional.of(limited)
                 .filter(it -> !it.limits().isEmpty() && (isMain || isDetailed))
                 .map(it -> it.status(clock.today()));
@@ -337,16 +344,21 @@ public final class KeyViews {
 
     private KeyPage page(KeyQuestion.ListPage it) {
         String text = it.labelPart().toLowerCase(Locale.ROOT);
-        Iterator<ObjectHandle> rest = keys.candidates(Attributes.NONE, it.after());
+        // The terms of private objects need the data key.
+        List<Long> terms = state.hasDataKey() ? it.group().terms() : List.of();
+        Iterator<ObjectHandle> rest = terms.isEmpty()
+                ? keys.candidates(Attributes.NONE, it.after())
+                : keys.reader().candidates(terms, it.after()).iterator();
+        List<Long> stored = keys.reader().storedForms(terms);
         List<Key> found = new ArrayList<>();
         ObjectHandle reached = it.after();
         long bytes = 0;
         long looked = 0;
         while (rest.hasNext() && looked < MAX_SCANNED && found.size() < Math.max(1, it.limit())) {
             ObjectHandle next = rest.next();
-            boolean isListed = isListed(next);
+            boolean isListed = terms.isEmpty() ? isListed(next) : isFirstWith(next, stored);
             looked += isListed ? costOfVersions(next) : cost(next);
-            Optional<Key> key = isListed && isSearched(next, text) ? listed(next) : Optional.empty();
+            Optional<Key> key = isListed && isSearched(next, text) ? listed(keys.mainOf(next)) : Optional.empty();
             bytes += key.map(KeyViews::bytesOf).orElse(0L);
             if (bytes > MAX_PAGE_BYTES && !found.isEmpty()) {
                 return page(found, reached, false);
@@ -390,6 +402,35 @@ public final class KeyViews {
             bytes += object.map(it -> bytesOf(it.attributes())).orElse(0L);
         }
         return new ObjectPage(List.copyOf(found), reached, !rest.hasNext());
+    }
+
+    private DeletedPage deleted(KeyQuestion.ListDeleted wanted) {
+        Iterator<Deletion> rest = state.lifecycles()
+                .deleted()
+                .deletions()
+                .after(wanted.after())
+                .map(Map.Entry::getValue)
+                .iterator();
+        List<DeletedPage.Entry> entries = new ArrayList<>();
+        ObjectHandle reached = wanted.after();
+        for (int looked = 0; rest.hasNext() && looked < MAX_SCANNED / 2; looked++) {
+            Deletion deletion = rest.next();
+            reached = deletion.id();
+            Part main = keys.deletedPart(reached);
+            String name = keys.nameOf(deletion);
+            if (!clock.hasReached(deletion.eraseMillis())
+                    && wanted.name().map(name::equals).orElse(true)) {
+                Attributes.Builder shown = Attributes.builder();
+                shorten(main.attributes(), SHORT_VALUE_BYTES, shown);
+                entries.add(new DeletedPage.Entry(
+                        main.with(shown.build()),
+                        Printable.shortened(name),
+                        deletion.objects().size(),
+                        deletion.by(),
+                        deletion.eraseMillis()));
+            }
+        }
+        return new DeletedPage(List.copyOf(entries), reached, !rest.hasNext());
     }
 
     private SearchPage search(KeyQuestion.Search it) {
@@ -467,6 +508,16 @@ public final class KeyViews {
         return (!stored.isPrivate() || state.hasDataKey() || stored.material().isPresent())
                 && keys.recordOf(object).isEmpty()
                 && keys.versions().isOldest(object);
+    }
+
+    /** A key is listed once, in the place of its first object that has one of the terms. */
+    private boolean isFirstWith(ObjectHandle object, List<Long> terms) {
+        return keys.seriesOf(object).stream()
+                .flatMap(version -> keys.partsOf(version.key()).stream())
+                .filter(part -> !Collections.disjoint(
+                        ObjectCatalog.decode(state.outline(part).orElseThrow().terms()), terms))
+                .findFirst()
+                .equals(Optional.of(object));
     }
 
     private boolean isSearched(ObjectHandle main, String text) {

@@ -4,11 +4,12 @@ import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.key.KeyRefusal;
-import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.KeyLimits;
@@ -18,10 +19,14 @@ import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -31,13 +36,18 @@ import java.util.stream.Stream;
  * @param epoch the number of restores and recoveries of the token's Raft group
  */
 public record LimitDecisions(long epoch) {
-    /** The limits and counters of a key that apply now, even if a restore has not been recorded yet. */
-    public LimitedKey key(TokenState state, ObjectHandle key) {
-        LimitLedger stored = state.lifecycles().limits();
-        return stored.keys()
-                .find(key)
-                .map(it -> stored.epoch() == epoch ? it : it.restored())
-                .orElse(LimitedKey.UNLIMITED);
+    /** The limits and counters that apply to an object now, even if a restore has not been recorded yet. */
+    public LimitedKey applyingTo(TokenState state, ObjectHandle object) {
+        return inEpoch(state, state.lifecycles().limitsOf(object));
+    }
+
+    /** The same for those that are recorded with the object itself. */
+    public LimitedKey key(TokenState state, ObjectHandle holder) {
+        return inEpoch(state, state.lifecycles().limits().key(holder));
+    }
+
+    private LimitedKey inEpoch(TokenState state, LimitedKey stored) {
+        return state.lifecycles().limits().epoch() == epoch ? stored : stored.restored();
     }
 
     /** Records that the keys are blocked, if the group was restored. A token without limits writes nothing. */
@@ -47,6 +57,10 @@ public record LimitDecisions(long epoch) {
 
     /** Accepted even if nothing is left; the resulting state shows what was reserved. */
     public Decision<TokenEvent> reserve(TokenState state, BlockRequest request, int day) {
+        if (!state.lifecycles().limitHolderOf(request.key()).equals(request.key())) {
+            // The node is about to learn of a rotation.
+            return Decision.unchanged();
+        }
         return state.lifecycles().limits().keys().containsKey(request.key())
                 ? updated(
                         state,
@@ -82,12 +96,34 @@ public record LimitDecisions(long epoch) {
         throw new IllegalArgumentException("no index was taken");
     }
 
-    Decision<TokenEvent> change(TokenKeys keys, ObjectHandle key, LimitChange change, int day) {
-        LimitedKey before = key(keys.state(), key);
-        Attributes attributes = keys.part(key).map(Part::attributes).orElse(Attributes.NONE);
-        return KeyCopies.limitsACopy(attributes, before.limits(), change.applyTo(before.limits()))
-                ? Decision.refused(KeyRefusal.LIMIT_ON_COPY)
-                : updated(keys.state(), key, before.after(change, day), true);
+    /** A limit that an operator sets is that of the whole key, and replaces those that single versions have. */
+    Decision<TokenEvent> change(TokenState state, ObjectHandle object, LimitChange change, int day) {
+        KeyLifecycles keys = state.lifecycles();
+        ObjectHandle counted = keys.limitHolderOf(object);
+        ObjectHandle holder = keys.limits().key(counted).isLimited() || !(change instanceof LimitChange.SetLimits)
+                ? counted
+                : keys.currentOf(keys.duplicates().originalOf(object).orElse(object));
+        Decision<TokenEvent> changed = updated(state, holder, key(state, holder).after(change, day), true);
+        boolean isCurrent = keys.versions()
+                .of(holder)
+                .filter(it -> it.stage() == Key.Stage.CURRENT)
+                .isPresent();
+        if (!isCurrent || !(change instanceof LimitChange.SetLimits)) {
+            return changed;
+        }
+        return changed.followedBy(keys.wholeKeyOf(holder)
+                .filter(it -> !it.equals(holder)
+                        && keys.parts().of(it).isEmpty()
+                        && key(state, it).isLimited())
+                .map(it -> new TokenEvent.LimitsChanged(
+                        new LimitEvent.KeyUpdated(it, key(state, it).countedAs(LimitedKey.UNLIMITED), false))));
+    }
+
+    /** The event that lets the limits of a key pass to the version that becomes current. */
+    static Stream<TokenEvent> passing(TokenState state, ObjectHandle current, ObjectHandle next) {
+        return state.lifecycles().limits().key(current).coverKey()
+                ? Stream.of(new TokenEvent.LimitsChanged(new LimitEvent.Moved(current, next)))
+                : Stream.empty();
     }
 
     /** Counts uses in advance. Nodes keep their blocks. */
@@ -103,13 +139,14 @@ public record LimitDecisions(long epoch) {
         Right sufficient = counted.filter(right -> access.permits(right, keys.mainOf(key)))
                 .findFirst()
                 .orElse(Right.LIFECYCLE);
+        ObjectHandle holder = keys.state().lifecycles().limitHolderOf(key);
         KeyValidity validity = keys.validityOf(keys.part(key).orElseGet(() -> new Part(key, Attributes.NONE)));
         return access.refusal(List.of(keys.mainOf(key)), sufficient)
                 .or(() -> validity.checkActive(clock.millis()).map(Decision::refused))
                 .orElseGet(() -> updated(
                         keys.state(),
-                        key,
-                        key(keys.state(), key).afterAllocation(it.operation(), it.units(), clock.today()),
+                        holder,
+                        key(keys.state(), holder).afterAllocation(it.operation(), it.units(), clock.today()),
                         false));
     }
 
@@ -133,7 +170,7 @@ public record LimitDecisions(long epoch) {
                 .flatMap(_ -> ObjectRules.usableThroughCopy(part.attributes(), it.operation(), it.mechanism()));
         return usable instanceof Outcome.Refused<?> refused
                 ? Decision.refused(refused)
-                : count(keys.state(), key, it, clock.today());
+                : count(keys.state(), keys.state().lifecycles().limitHolderOf(key), it, clock.today());
     }
 
     /** Counts one use against every limit that applies to it, or against none. */
@@ -150,33 +187,77 @@ public record LimitDecisions(long epoch) {
     }
 
     /**
-     * Adds to a decision the limits of the objects that it creates or changes. Nodes drop a changed object anyway.
-     *
-     * @param objects with the limits that the object rules have accepted in their attributes
+     * Moves the limits from the attributes of the objects that a decision creates or changes to the ledger, so that both are
+     * committed in one write, and the limits are stored in one place.
      */
-    public Decision<TokenEvent> withLimits(
-            TokenState state, Decision.Accepted<TokenEvent> decision, List<Part> objects) {
-        List<LimitEvent.KeyUpdated> updates = new ArrayList<>();
-        for (Part object : objects) {
-            LimitedKey before = key(state, object.handle());
-            KeyLimits limits = KeyLimits.of(object.attributes());
-            if (KeyCopies.limitsACopy(object.attributes(), before.limits(), limits)) {
-                return Decision.refused(KeyRefusal.LIMIT_ON_COPY);
-            }
-            if (!limits.equals(before.limits())) {
-                updates.add(new LimitEvent.KeyUpdated(object.handle(), before.with(limits), false));
-            }
-        }
-        if (updates.isEmpty()) {
+    public Decision<TokenEvent> completed(TokenKeys keys, Decision<TokenEvent> decision) {
+        if (!(decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result))) {
             return decision;
         }
-        Decision<TokenEvent> added = accepted(state, updates);
-        return added instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _)
+        List<Part> limited = new ArrayList<>();
+        UnaryOperator<StoredObject> moved = object -> keys.reader()
+                .read(object)
+                .filter(attributes -> attributes.has(AttributeType.VENDOR_USAGE_LIMITS))
+                .map(attributes -> {
+                    limited.add(new Part(object.handle(), attributes));
+                    return keys.reader().withAttributes(object, KeyLimits.NONE.applyTo(attributes));
+                })
+                .orElse(object);
+        List<TokenEvent> stored =
+                events.stream().map(event -> rewritten(event, moved)).toList();
+        if (limited.isEmpty()) {
+            return decision;
+        }
+        TokenState after = keys.state();
+        for (TokenEvent event : stored) {
+            after = TokenMachine.evolve(after, event);
+        }
+        Decision<TokenEvent> added = recorded(after, limited);
+        return added instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> more, Result _)
                 ? new Decision.Accepted<>(
-                        Stream.concat(decision.events().stream(), events.stream())
-                                .toList(),
-                        decision.result())
+                        Stream.concat(stored.stream(), more.stream()).toList(), result)
                 : added;
+    }
+
+    private static TokenEvent rewritten(TokenEvent event, UnaryOperator<StoredObject> change) {
+        return switch (event) {
+            case TokenEvent.ObjectsCreated it ->
+                new TokenEvent.ObjectsCreated(
+                        it.cause(), it.objects().stream().map(change).toList(), it.by());
+            case TokenEvent.ObjectChanged it -> new TokenEvent.ObjectChanged(it.cause(), change.apply(it.object()));
+            case TokenEvent.AttributesChanged it ->
+                new TokenEvent.AttributesChanged(
+                        it.objects().stream().map(change).toList());
+            case TokenEvent.KeyRotated it ->
+                new TokenEvent.KeyRotated(it.objects().stream().map(change).toList(), it.versions(), it.creator());
+            case TokenEvent other -> other;
+        };
+    }
+
+    /** The rights on a copy or on one version are not enough to tighten the limits of a whole key. */
+    private Decision<TokenEvent> recorded(TokenState state, List<Part> objects) {
+        Map<ObjectHandle, LimitEvent.KeyUpdated> updates = new LinkedHashMap<>();
+        KeyLifecycles keys = state.lifecycles();
+        for (Part object : objects) {
+            ObjectHandle handle = object.handle();
+            KeyLimits stated = KeyLimits.of(object.attributes());
+            boolean isHolder = keys.limitHolderOf(handle).equals(handle)
+                    && keys.duplicates().originalOf(handle).isEmpty();
+            if (!isHolder
+                    && !keys.limitsOf(handle).limits().withoutOneTimeKeys().tighten(stated.withoutOneTimeKeys())) {
+                return Decision.refused(KeyRefusal.LIMIT_ON_COPY);
+            }
+            LimitedKey before =
+                    updates.containsKey(handle) ? updates.get(handle).key() : key(state, handle);
+            KeyLimits limits = before.limits().and(isHolder ? stated : stated.without(_ -> true));
+            if (!limits.equals(before.limits())) {
+                // Nodes drop a changed object anyway, but not the other versions and copies that count with it.
+                boolean isShared = keys.versions().of(handle).isPresent()
+                        && before.with(limits).coverKey();
+                updates.put(handle, new LimitEvent.KeyUpdated(handle, before.with(limits), isShared));
+            }
+        }
+        return updates.isEmpty() ? Decision.unchanged() : accepted(state, List.copyOf(updates.values()));
     }
 
     private Decision<TokenEvent> updated(

@@ -144,14 +144,6 @@ record NameDecisions(TokenKeys keys) {
                 : Optional.empty();
     }
 
-    Decision<TokenEvent> destroyedWithAliases(TokenCommand.DestroyObject command) {
-        TokenEvent destroyed = new TokenEvent.ObjectDestroyed(command.cause(), command.object());
-        List<ObjectHandle> aliases = endingWith(List.of(command.object()));
-        return new Decision.Accepted<>(
-                aliases.isEmpty() ? List.of(destroyed) : List.of(destroyed, new TokenEvent.PartsDestroyed(aliases)),
-                Result.NOTHING);
-    }
-
     /**
      * What else ends with these objects. A key may have been restricted after its placeholder was created, and must not
      * come back through that.
@@ -210,6 +202,13 @@ record NameDecisions(TokenKeys keys) {
                 ? namesakes(object.kind(), object.label())
                         .filter(other -> !isOfSameKey(other, object) && !isCopyOf(other, object))
                         .filter(other -> keys.hasSeveralVersions(other.handle())
+                                || keys.state()
+                                        .lifecycles()
+                                        .states()
+                                        .of(other.handle())
+                                        .constraints()
+                                        .ofKey()
+                                        .needsApproval()
                                 || other.bytes(AttributeType.VENDOR_PERMANENT_NAME)
                                         .equals(object.label()))
                         .findAny()
@@ -219,7 +218,8 @@ record NameDecisions(TokenKeys keys) {
 
     /** A copy stands for its original, and programs make one to change attributes. */
     private boolean isCopyOf(Part key, Part object) {
-        return KeyCopies.originals(object.attributes()).stream()
+        return keys.familyOf(KeyCopies.source(object.attributes()).orElseGet(object::handle))
+                .limit(1)
                 .flatMap(original -> keys.part(original).stream())
                 .anyMatch(original -> isOfSameKey(original, key));
     }
@@ -258,6 +258,30 @@ record NameDecisions(TokenKeys keys) {
                                 || (keys.isOfOtherVersion(part.handle())
                                         && VersionLabels.nameOf(part.attributes())
                                                 .equals(name)));
+    }
+
+    /** Why an object that is back from its deletion cannot have its names. Programs can give many keys one ID, so only a newer one counts. */
+    Optional<KeyRefusal> returnRefusal(ObjectHandle object, long deletedMillis) {
+        Part main = keys.part(keys.mainOf(object)).orElseThrow();
+        if (main.is(ObjectClass.CERTIFICATE)) {
+            return Optional.empty();
+        }
+        List<ObjectHandle> family =
+                keys.keysOf(main.handle()).flatMap(keys::familyOf).toList();
+        Predicate<Part> isOther = other ->
+                !other.is(ObjectClass.CERTIFICATE) && !isOfSameKey(other, main) && !family.contains(other.handle());
+        if (Stream.of(main.label(), main.bytes(AttributeType.VENDOR_PERMANENT_NAME))
+                .flatMap(name -> namesakes(main.kind(), name))
+                .anyMatch(isOther)) {
+            return Optional.of(KeyRefusal.NAME_TAKEN);
+        }
+        return keys.having(AttributeType.ID, main.bytes(AttributeType.ID))
+                .limit(TokenKeys.MAX_MATCHES)
+                .filter(isOther)
+                .flatMap(other -> keys.state().usage().of(other.handle()).totals().created().stream())
+                .filter(created -> created.atMillis() >= deletedMillis)
+                .findAny()
+                .map(_ -> KeyRefusal.ID_TAKEN);
     }
 
     /** Renames the parts of all versions that have the name of the key. A part with a label of its own keeps that. */

@@ -6,6 +6,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.ObjectRefusal;
@@ -45,7 +46,7 @@ public record ObjectDecisions(TokenKeys keys, long nowMillis) {
     private Outcome<Attributes> changed(
             ObjectHandle object, Attributes before, Attributes changes, Optional<Role> login) {
         TokenState state = keys.state();
-        KeyValidity validity = KeyValidity.of(state.lifecycles().states().overlayWithOriginals(object, before));
+        KeyValidity validity = KeyValidity.of(keys.effective(new Key.Part(object, before)));
         return ObjectRules.changed(before, changes)
                 .flatMap(after -> Outcome.enforce(ObjectRules.checkTrust(before, after, login)
                                 .or(() -> state.policy().keyPolicy().checkChange(before, after))
@@ -57,8 +58,9 @@ public record ObjectDecisions(TokenKeys keys, long nowMillis) {
     private Attributes withLimits(StoredObject object) {
         return keys.state()
                 .lifecycles()
+                .limitsOf(object.handle())
                 .limits()
-                .shown(object.handle(), keys.reader().read(object).orElseThrow());
+                .applyTo(keys.reader().read(object).orElseThrow());
     }
 
     /** Decides {@link KeyChange.SetAttributes} for an object that the requester sees. */

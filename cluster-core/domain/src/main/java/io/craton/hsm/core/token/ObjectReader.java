@@ -1,5 +1,6 @@
 package io.craton.hsm.core.token;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.object.Attributes;
 import java.util.List;
@@ -43,6 +44,11 @@ public interface ObjectReader {
     /** The search terms as {@link StoredObject#terms} has them, for public and for private objects. */
     default List<Long> storedForms(List<Long> terms) {
         return terms;
+    }
+
+    /** Equal for secret keys with equal values. Empty for other objects, and if the value cannot be read. */
+    default Optional<Octets> fingerprint(StoredObject object) {
+        return Optional.empty();
     }
 
     /** A new object with the terms by which {@link #candidates} finds it. */

@@ -74,13 +74,16 @@ final class PartDecisions {
         List<StoredObject> stored = keys.numbered(objects);
         PartDecisions parts = new PartDecisions(keys, creator, keys.read(stored));
         parts.relate();
-        TokenEvent event = new TokenEvent.ObjectsCreated(creator.cause(), stored, creator.by());
+        CopyDecisions copies = new CopyDecisions(keys);
+        TokenEvent event =
+                new TokenEvent.ObjectsCreated(creator.cause(), copies.unlinked(stored, parts.created), creator.by());
         Decision<TokenEvent> accepted = new Decision.Accepted<>(
                 Stream.concat(Stream.of(event), parts.event().stream()).toList(),
                 new Result.Objects(stored.stream().map(StoredObject::handle).toList()));
         return key.flatMap(parts::takenName)
                 .or(() -> parts.claimedName().map(Decision::<TokenEvent>refused))
-                .orElseGet(() -> parts.constrained(key.orElse(KeyCreation.DEFAULT), accepted));
+                .orElseGet(() ->
+                        parts.constrained(key.orElse(KeyCreation.DEFAULT), copies.linked(accepted, parts.created)));
     }
 
     private Decision<TokenEvent> constrained(KeyCreation key, Decision<TokenEvent> accepted) {

@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
  * NameDecisions} decides which of them may take an identity.
  */
 record PlaceholderDecisions(KeyTransaction transaction, KeyCommand.Create command) {
-    private static final KeyChange DESTROY = new KeyChange.Destroy(true);
+    private static final KeyChange DESTROY = new KeyChange.Destroy(true, true);
 
     Outcome<Result> decide(CreationBasis basis) {
         return transaction.find(basis.key()).map(this::view).flatMap(key -> switch (basis.relation()) {

@@ -14,6 +14,7 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyReport;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.Rotation;
 import io.craton.hsm.core.key.Rotation.Member;
@@ -24,7 +25,6 @@ import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.Constraints;
-import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyValidity;
@@ -38,12 +38,13 @@ import io.craton.hsm.core.object.ObjectLimits;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.rules.ModeRefusal;
 import io.craton.hsm.core.object.rules.ObjectRules;
+import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -115,12 +116,24 @@ final class RotationDecisions {
         return keys.inStage(key, Key.Stage.CURRENT).flatMap(keys::member).orElseThrow();
     }
 
-    /** Only an operator changes the value behind a permanent name, at once or through a schedule. */
+    /** Only an operator changes the value behind a permanent name or an approval, at once or through a schedule. */
     private Optional<KeyRefusal> fixed(VersionRecord version) {
-        return keys.part(version.key())
-                .filter(main -> StableIdentity.hasFixedValue(main.attributes())
-                        && !access.by().user().isOperator())
-                .map(_ -> KeyRefusal.FIXED_VALUE);
+        if (access.by().user().isOperator()) {
+            return Optional.empty();
+        }
+        return constraintsOf(version).ofKey().needsApproval()
+                ? Optional.of(KeyRefusal.NEEDS_APPROVAL)
+                : keys.part(version.key())
+                        .filter(main -> StableIdentity.hasFixedValue(main.attributes()))
+                        .map(_ -> KeyRefusal.FIXED_VALUE);
+    }
+
+    private Optional<KeyRefusal> scheduledByOther(VersionRecord version) {
+        KeyUser user = access.by().user();
+        return version.schedule()
+                .flatMap(RotationSchedule::author)
+                .filter(author -> !user.isOperator() && !author.equals(user))
+                .map(_ -> KeyRefusal.SET_BY_OTHER);
     }
 
     private static boolean areOfOneVersion(List<KeyEdit> edits) {
@@ -213,13 +226,18 @@ final class RotationDecisions {
         VersionOptions asked = command.options()
                 .orElseGet(() -> VersionOptions.NEXT.staging(
                         schedule.orElseThrow().isStaged() || command.isStaged() ? Staging.ALWAYS : Staging.IF_NEEDED));
+        Optional<RotationSchedule> preferred = schedule.filter(_ -> asked.prefersSchedule());
         return new VersionOptions(
-                current.version().number(),
-                schedule.filter(_ -> asked.prefersSchedule())
-                        .map(RotationSchedule::overlapMillis)
-                        .orElse(asked.overlapMillis()),
-                asked.staging() == Staging.PENDING || locksOut(current, asked) ? Staging.ALWAYS : asked.staging(),
-                asked.edits());
+                        current.version().number(),
+                        0,
+                        asked.staging() == Staging.PENDING || locksOut(current, asked)
+                                ? Staging.ALWAYS
+                                : asked.staging(),
+                        asked.edits())
+                .overlap(new Overlap(
+                        Duration.ofMillis(
+                                preferred.map(RotationSchedule::overlapMillis).orElse(asked.overlapMillis())),
+                        preferred.map(RotationSchedule::isOverlapChosen).orElse(!asked.prefersSchedule())));
     }
 
     /** Describes a command that is carried out in this state. Empty if it adds no version. */
@@ -424,7 +442,8 @@ final class RotationDecisions {
                 : written(
                         Rotation.promoting(Optional.of(current), successor, clock.millis()),
                         created,
-                        Stream.concat(recorded, deactivation(current, options.overlapMillis())));
+                        Stream.concat(
+                                recorded, deactivation(current, options.overlapMillis(), !options.prefersSchedule())));
     }
 
     private Decision<TokenEvent> replaced(Member current, Member successor, List<StoredObject> created) {
@@ -437,7 +456,14 @@ final class RotationDecisions {
                         .map(Decision::<TokenEvent>refused))
                 .or(() -> keys.protection(gone, access.by().user()).map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> main.is(ObjectClass.DATA) && isDestroyable
-                        ? written(step, created, Stream.of(new TokenEvent.PartsDestroyed(gone)))
+                        ? written(
+                                step,
+                                created,
+                                new DeletionDecisions(keys)
+                                        .removing(
+                                                gone,
+                                                Optional.of(new UserAndTime(
+                                                        access.by().user(), clock.millis()))))
                         : Decision.refused(KeyRefusal.NOT_DESTROYABLE));
     }
 
@@ -459,8 +485,15 @@ final class RotationDecisions {
         }
         long overlapMillis =
                 current.schedule().map(RotationSchedule::overlapMillis).orElse(VersionOptions.NEXT.overlapMillis());
-        return Outcome.done(
-                new KeyReport.Changed(staged.key(), new KeyChange.CompleteRotation(overlapMillis, false), List.of()));
+        return Outcome.done(new KeyReport.Changed(
+                staged.key(),
+                new KeyChange.CompleteRotation(
+                        overlapMillis,
+                        current.schedule()
+                                .filter(RotationSchedule::isOverlapChosen)
+                                .isPresent(),
+                        false),
+                List.of()));
     }
 
     Decision<TokenEvent> complete(ObjectHandle key, KeyChange.CompleteRotation it) {
@@ -505,7 +538,7 @@ final class RotationDecisions {
                 .orElseGet(() -> written(
                         Rotation.promoting(current, staged, clock.millis()),
                         List.of(),
-                        current.stream().flatMap(one -> deactivation(one, it.overlapMillis()))));
+                        current.stream().flatMap(one -> deactivation(one, it.overlapMillis(), it.isOverlapChosen()))));
     }
 
     /** An application may also choose a version that it has disabled, as Azure's certificates can be from the start. */
@@ -538,7 +571,8 @@ final class RotationDecisions {
                                     Rotation.promoting(Optional.of(current), previous, clock.millis()),
                                     List.of(),
                                     Stream.concat(
-                                            withoutOverlap(previous), deactivation(current, it.overlapMillis()))));
+                                            withoutOverlap(previous),
+                                            deactivation(current, it.overlapMillis(), it.isOverlapChosen()))));
                 });
     }
 
@@ -578,8 +612,7 @@ final class RotationDecisions {
         Part main = previous.parts().getFirst();
         return state.lifecycles().states().of(main.handle()).scheduledEnd().stream()
                 .map(end -> new TokenEvent.KeyStatesChanged(
-                        Stream.concat(keys.keysOf(main.handle()), KeyCopies.originals(main.attributes()).stream())
-                                .distinct()
+                        keys.keysOf(main.handle())
                                 .filter(each -> state.lifecycles()
                                         .states()
                                         .of(each)
@@ -619,19 +652,14 @@ final class RotationDecisions {
                 .anyMatch(other -> Owner.isSame(other.attributes(), key.attributes()) && !hasSameValue(key, other));
     }
 
-    private static boolean hasSameValue(Part key, Part other) {
+    private boolean hasSameValue(Part key, Part other) {
         Octets info = key.bytes(AttributeType.PUBLIC_KEY_INFO);
         return (!info.isEmpty() && info.equals(other.bytes(AttributeType.PUBLIC_KEY_INFO)))
-                || !Collections.disjoint(lineOf(key), lineOf(other));
-    }
-
-    private static List<ObjectHandle> lineOf(Part key) {
-        return Stream.concat(Stream.of(key.handle()), KeyCopies.originals(key.attributes()).stream())
-                .toList();
+                || keys.familyOf(key.handle()).anyMatch(other.handle()::equals);
     }
 
     private KeyLimits limitsOf(Member member) {
-        return state.lifecycles().limits().key(member.version().key()).limits();
+        return state.lifecycles().limitsOf(member.version().key()).limits();
     }
 
     private Decision<TokenEvent> written(Rotation step, List<StoredObject> created, Stream<TokenEvent> following) {
@@ -654,30 +682,31 @@ final class RotationDecisions {
         }
         Optional<UserAndTime> creator =
                 Optional.of(new UserAndTime(access.by().user(), clock.millis())).filter(_ -> !created.isEmpty());
+        VersionRecord first = step.versions().getFirst();
+        Stream<TokenEvent> limits = first.stage() == Key.Stage.PREVIOUS
+                ? LimitDecisions.passing(
+                        state, first.key(), step.versions().getLast().key())
+                : Stream.empty();
         return new Decision.Accepted<>(
-                Stream.concat(Stream.of(new TokenEvent.KeyRotated(objects, step.versions(), creator)), following)
+                Stream.concat(
+                                Stream.of(new TokenEvent.KeyRotated(objects, step.versions(), creator)),
+                                Stream.concat(limits, following))
                         .toList(),
                 new Result.Objects(List.copyOf(added.keySet())));
     }
 
     /**
-     * The end is recorded now, so it takes effect by cluster time, without a login or a timer. Like every change of
-     * state, it covers the originals of a copy on which the requester has the right. Data has no state.
+     * The end is recorded now, so it takes effect by cluster time, without a login or a timer. Data has no state.
      */
-    private Stream<TokenEvent> deactivation(Member previous, long overlapMillis) {
+    private Stream<TokenEvent> deactivation(Member previous, long overlapMillis, boolean isChosen) {
         Part main = previous.parts().getFirst();
         if (!main.isKey()) {
             return Stream.empty();
         }
         UserAndTime end = new UserAndTime(access.by().user(), clock.millis() + overlapMillis);
         return Stream.of(new TokenEvent.KeyStatesChanged(
-                Stream.concat(
-                                keys.keysOf(main.handle()),
-                                KeyCopies.originals(main.attributes()).stream()
-                                        .filter(original -> access.permits(Right.LIFECYCLE, original)))
-                        .distinct()
-                        .toList(),
-                new StateChange(KeyState.DEACTIVATED, "Replaced by a newer version", end),
+                keys.keysOf(main.handle()).toList(),
+                new StateChange(KeyState.DEACTIVATED, "Replaced by a newer version", end, !isChosen),
                 overlapMillis == 0 ? StateChange.Effect.IMMEDIATE : StateChange.Effect.SCHEDULED_END));
     }
 
@@ -689,10 +718,18 @@ final class RotationDecisions {
             return Decision.refused(Fault.ARGUMENTS_BAD);
         }
         RotationSchedule schedule = new RotationSchedule(
-                it.everyMillis(), it.overlapMillis(), it.isStaged(), clock.millis() + it.firstMillis());
+                it.everyMillis(),
+                it.overlapMillis(),
+                it.isOverlapChosen(),
+                it.isStaged(),
+                clock.millis() + it.firstMillis(),
+                Optional.of(access.by().user()));
         return access.refusal(List.of(version.key()), Right.LIFECYCLE)
                 .or(() -> access.ownerRefusal(version.key()))
-                .or(() -> unsuitable(version, true).or(() -> fixed(version)).map(Decision::<TokenEvent>refused))
+                .or(() -> unsuitable(version, true)
+                        .or(() -> fixed(version))
+                        .or(() -> scheduledByOther(version))
+                        .map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> Decision.accepted(recording(version.with(Optional.of(schedule))), Result.NOTHING));
     }
 
@@ -738,6 +775,7 @@ final class RotationDecisions {
                 new KeyChange.SetSchedule(
                         everyMillis,
                         before.map(RotationSchedule::overlapMillis).orElse(RotationSchedule.MAX_MILLIS),
+                        before.map(RotationSchedule::isOverlapChosen).orElse(true),
                         before.filter(RotationSchedule::isStaged).isPresent(),
                         Math.clamp(everyMillis - ageMillis, 0, everyMillis)));
     }
@@ -745,6 +783,7 @@ final class RotationDecisions {
     Decision<TokenEvent> unschedule(ObjectHandle key) {
         VersionRecord version = keys.inStage(key, Key.Stage.CURRENT).orElseGet(() -> keys.versionOf(key));
         return access.refusal(List.of(version.key()), Right.LIFECYCLE)
+                .or(() -> scheduledByOther(version).map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> version.schedule().isEmpty()
                         ? Decision.unchanged()
                         : Decision.accepted(recording(version.with(Optional.empty())), Result.NOTHING));

@@ -154,7 +154,8 @@ record SecretDecisions(KeyTransaction transaction, KeyCommand.ChangeSecret comma
                 .map(VersionRecord::key)
                 .filter(transaction.access()::sees)
                 .toList();
-        boolean isTrimmed = KeyTransaction.each(surplus, it -> transaction.apply(it, new KeyChange.Destroy(false)))
+        boolean isTrimmed = KeyTransaction.each(
+                        surplus, it -> transaction.apply(it, new KeyChange.Destroy(false, true)))
                 .isDone();
         if (isTrimmed && oldest > settingsOf(newest).minDecryptionVersion()) {
             var _ = transaction.step(

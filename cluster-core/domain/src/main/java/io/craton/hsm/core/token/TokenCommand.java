@@ -225,12 +225,8 @@ public sealed interface TokenCommand {
 
     record ChangeObject(Cause cause, SessionHandle session, StoredObject object) implements Requested {}
 
-    record DestroyObject(Cause cause, SessionHandle session, ObjectHandle object, boolean isByOperator)
-            implements Requested {
-        public DestroyObject(Cause cause, SessionHandle session, ObjectHandle object) {
-            this(cause, session, object, false);
-        }
-    }
+    record DestroyObject(Cause cause, SessionHandle session, ObjectHandle object, UserAndTime by)
+            implements Requested {}
 
     /** The purpose of a PIN check. */
     sealed interface PinUse {

@@ -9,11 +9,14 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.ConversionProgress;
+import io.craton.hsm.core.key.Deletion;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
+import io.craton.hsm.core.lifecycle.Restriction;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.object.rules.TokenPolicy;
@@ -187,8 +190,56 @@ public sealed interface TokenEvent {
         }
     }
 
+    /** Objects were deleted, and can be brought back. */
+    record ObjectsDeleted(Deletion deletion) implements KeyEvent {
+        @Override
+        public List<ObjectHandle> destroyed() {
+            return deletion.objects();
+        }
+    }
+
     /**
-     * A step of a rotation, or a changed schedule.
+     * The objects of some deletions are back, with what was recorded about them.
+     *
+     * @param epoch see {@link LimitDecisions}
+     */
+    record ObjectsUndeleted(List<ObjectHandle> objects, long epoch) implements KeyEvent {
+        @Override
+        public List<ObjectHandle> revoked() {
+            return objects;
+        }
+    }
+
+    /** @param isUrgent false if they only make room, so that their records may stay until the next snapshot */
+    record DeletionsErased(List<ObjectHandle> deletions, boolean isUrgent) implements KeyEvent {}
+
+    /** @param inheritsFrom objects whose restrictions the copy takes over, but does not follow */
+    record CopyLinked(ObjectHandle copy, ObjectHandle original, List<ObjectHandle> inheritsFrom) implements KeyEvent {}
+
+    /** See {@link io.craton.hsm.core.key.KeyLifecycles#withHeirOf}. */
+    record OriginalReplaced(ObjectHandle original) implements KeyEvent {
+        @Override
+        public List<ObjectHandle> revoked() {
+            return List.of(original);
+        }
+    }
+
+    /** Follows the events that have changed the restrictions of these objects. */
+    record AuthorsRecorded(List<ObjectHandle> objects, List<Restriction.Author> authors) implements KeyEvent {}
+
+    /**
+     * A step of the conversion from version 1.0.0. A new token has nothing to convert.
+     *
+     * @param objects existing ones in their new form
+     */
+    record Converted(ConversionProgress progress, List<StoredObject> objects) implements KeyEvent {
+        @Override
+        public List<StoredObject> written() {
+            return objects;
+        }
+    }
+
+    /** A step of a rotation, or a changed schedule.
      *
      * @param objects new objects, and existing ones with another label
      * @param creator of the new objects; empty if there are none
@@ -247,12 +298,21 @@ public sealed interface TokenEvent {
     record LimitsChanged(LimitEvent change) implements KeyEvent {
         @Override
         public List<ObjectHandle> revoked() {
-            return change instanceof LimitEvent.KeyUpdated it && it.revokes() ? List.of(it.handle()) : List.of();
+            return switch (change) {
+                case LimitEvent.KeyUpdated it -> it.revokes() ? List.of(it.handle()) : List.of();
+                case LimitEvent.Moved it -> List.of(it.from());
+                case LimitEvent.EpochBegan _, LimitEvent.StatefulSigningSet _ -> List.of();
+            };
         }
     }
 
     /** @param deletion empty if it was cancelled */
-    record DeletionScheduled(ObjectHandle series, Optional<ScheduledDeletion> deletion) implements KeyEvent {}
+    record DeletionScheduled(ObjectHandle series, Optional<ScheduledDeletion> deletion) implements KeyEvent {
+        @Override
+        public List<ObjectHandle> revoked() {
+            return List.of(series);
+        }
+    }
 
     /** Committed before the copy or backup is made. See {@link io.craton.hsm.core.lifecycle.DuplicatedKeys#with}. */
     record Duplicated(ObjectHandle object, boolean isBackup) implements KeyEvent {}

@@ -203,6 +203,13 @@ final class TokenEvolution {
         TokenState next = switch (event) {
             case TokenEvent.PartsRecorded it -> state.withLifecycles(keys.withParts(it.parts()));
             case TokenEvent.PartsDestroyed it -> without(state, it.objects());
+            case TokenEvent.ObjectsDeleted it -> DeletedObjects.deleted(state, it.deletion());
+            case TokenEvent.ObjectsUndeleted it -> DeletedObjects.undeleted(state, it);
+            case TokenEvent.DeletionsErased it -> DeletedObjects.erased(state, it.deletions());
+            case TokenEvent.CopyLinked it -> CopyDecisions.evolve(state, it);
+            case TokenEvent.OriginalReplaced it -> CopyDecisions.evolve(state, it);
+            case TokenEvent.AuthorsRecorded it -> Authorship.evolve(state, it);
+            case TokenEvent.Converted it -> state.withObjects(it.objects()).withLifecycles(keys.with(it.progress()));
             case TokenEvent.KeyRotated it -> keyRotated(state, it);
             case TokenEvent.KeyStatesChanged it -> KeyStateDecisions.evolve(state, it);
             case TokenEvent.HoldChanged it -> KeyStateDecisions.evolve(state, it);
@@ -266,7 +273,8 @@ final class TokenEvolution {
 
     private static TokenState resealed(TokenState state, TokenEvent.Resealed it) {
         List<StoredObject> objects = it.objects().stream()
-                .flatMap(object -> state.object(object.handle()).map(known -> object.withTerms(known.terms())).stream())
+                .flatMap(object ->
+                        state.stored().find(object.handle()).map(known -> object.withTerms(known.terms())).stream())
                 .toList();
         return state.withObjects(objects)
                 .withLoginKey(state.loginKey().map(it.loginKey()::orElse))

@@ -2,6 +2,8 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.DeletedObject;
+import io.craton.hsm.core.key.Deletion;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Key.Part;
 import io.craton.hsm.core.key.KeyRefusal;
@@ -13,7 +15,9 @@ import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -23,12 +27,14 @@ import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.core.usage.KeyUser;
+import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -75,6 +81,33 @@ public final class TokenKeys {
     /** The object, if it exists and is readable. A long secret lacks its value. */
     public Optional<Part> part(ObjectHandle handle) {
         return state.outline(handle).flatMap(reader::read).map(it -> new Part(handle, it));
+    }
+
+    /** A deleted object, without attributes if it is not readable. */
+    Part deletedPart(ObjectHandle handle) {
+        return new Part(
+                handle, state.storedOutline(handle).flatMap(reader::read).orElse(Attributes.NONE));
+    }
+
+    /** The first label of what was deleted. Java gives only the certificate a label. */
+    String nameOf(Deletion deletion) {
+        Octets label = deletion.objects().stream()
+                .limit(Key.MAX_PARTS)
+                .map(it -> deletedPart(it).label())
+                .filter(it -> !it.isEmpty())
+                .findFirst()
+                .orElse(Octets.EMPTY);
+        // The current version of a secret can go alone, and then must not pass for the whole secret.
+        Octets name = state.lifecycles()
+                .deleted()
+                .objects()
+                .find(deletion.id())
+                .flatMap(DeletedObject::version)
+                .filter(it -> it.stage() == Key.Stage.CURRENT
+                        && !versions().inSeries(it.series()).isEmpty())
+                .map(it -> VersionLabels.labelOf(label, it.number()))
+                .orElse(label);
+        return new String(name.toByteArray(), StandardCharsets.UTF_8);
     }
 
     /** The readable objects with this CKA_LABEL or CKA_ID; none for an empty value. */
@@ -175,10 +208,9 @@ public final class TokenKeys {
     }
 
     /**
-     * The keys that a change of state covers, which is more than the parts of one version. A private or secret key also
-     * stands for the originals that it was copied from, and for every key with its public key, such as a second import.
-     * A public key alone proves nothing, so it covers no other key. Copies are not listed, because they follow their
-     * originals. Private keys come before public ones, which any application could create in large numbers.
+     * The keys that a change of state covers, which is more than the parts of one version. A private or secret key also stands for its original
+     * and its copies, and for every key with its public key, such as a second import. A public key alone proves nothing, so it covers
+     * no other key. Private keys come before public ones, which any application could create in large numbers.
      */
     Stream<ObjectHandle> sharingValueWith(Part main) {
         if (main.attributes()
@@ -190,21 +222,35 @@ public final class TokenKeys {
         Octets info = main.bytes(AttributeType.PUBLIC_KEY_INFO);
         return Stream.of(
                         keysOf(main.handle()),
-                        KeyCopies.originals(main.attributes()).stream(),
+                        familyOf(main.handle()),
                         withPublicKey(ObjectClass.PRIVATE_KEY, info).map(Part::handle),
                         withPublicKey(ObjectClass.PUBLIC_KEY, info).map(Part::handle))
                 .flatMap(Function.identity())
                 .distinct();
     }
 
-    /** The keys that a key was copied from. Empty if it cannot be read. */
-    Stream<ObjectHandle> originalsOf(ObjectHandle key) {
-        return part(key).stream().flatMap(it -> KeyCopies.originals(it.attributes()).stream());
+    /** The secret keys with the value of this one, such as a second import, itself included. */
+    Stream<ObjectHandle> withValueOf(ObjectHandle key) {
+        Optional<Octets> fingerprint = fingerprintOf(key);
+        return fingerprint.stream()
+                .flatMap(it -> reader.candidates(List.of(SearchDigests.ofValue(it)), START))
+                .filter(other -> fingerprintOf(other).equals(fingerprint));
     }
 
-    /** The {@linkplain #originalsOf originals} that no longer exist. */
-    Stream<ObjectHandle> destroyedOriginals(ObjectHandle key) {
-        return originalsOf(key).filter(original -> state.outline(original).isEmpty());
+    private Optional<Octets> fingerprintOf(ObjectHandle key) {
+        return state.outline(key).flatMap(reader::fingerprint);
+    }
+
+    /** Empty unless the object is a copy. */
+    public Optional<ObjectHandle> originalOf(ObjectHandle object) {
+        return state.lifecycles().duplicates().originalOf(object);
+    }
+
+    /** The original of an object, or the object itself, and then all copies of that. */
+    Stream<ObjectHandle> familyOf(ObjectHandle object) {
+        ObjectHandle original = originalOf(object).orElse(object);
+        return Stream.concat(
+                Stream.of(original), state.lifecycles().duplicates().copiesOf(original));
     }
 
     VersionLedger versions() {
@@ -246,12 +292,31 @@ public final class TokenKeys {
         return parts.size() == handles.size() ? Optional.of(new Rotation.Member(version, parts)) : Optional.empty();
     }
 
-    /** The attributes with the state and the limits that the token keeps beside them. */
-    Attributes effective(Part part) {
-        return state.lifecycles()
-                .states()
-                .overlayWithOriginals(
-                        part.handle(), state.lifecycles().limits().shown(part.handle(), part.attributes()));
+    /** The attributes with the state, the limits and the original that the token keeps beside them. */
+    public Attributes effective(Part part) {
+        Attributes linked = originalOf(part.handle())
+                .map(it -> KeyCopies.linked(part.attributes(), it))
+                .orElse(part.attributes());
+        return overlaid(
+                part.handle(),
+                state.lifecycles().limitsOf(part.handle()).limits().applyTo(linked),
+                UnaryOperator.identity());
+    }
+
+    /** A copy has the recorded state and the end of its original, where those are stricter than its own. */
+    private Attributes overlaid(ObjectHandle object, Attributes stored, UnaryOperator<StateRecord> view) {
+        KeyStates states = state.lifecycles().states();
+        Attributes own = view.apply(states.of(object)).addedTo(stored);
+        return originalOf(object)
+                .map(it -> KeyValidity.of(view.apply(states.of(it)).addedTo(attributesOf(it)))
+                        .withoutStart()
+                        .addedTo(own))
+                .orElse(own);
+    }
+
+    /** None if the object is not readable. */
+    private Attributes attributesOf(ObjectHandle object) {
+        return part(object).map(Part::attributes).orElse(Attributes.NONE);
     }
 
     /** Why this user may not destroy one of these objects, whatever the grants. */
@@ -268,7 +333,7 @@ public final class TokenKeys {
     }
 
     Optional<ScheduledDeletion> deletionOf(ObjectHandle object) {
-        return versions().of(mainOf(object)).flatMap(it -> versions().deletionOf(it.series()));
+        return state.lifecycles().deletionOf(object);
     }
 
     /** Present if an operator has scheduled the deletion of the key, and the requester is none. */
@@ -328,23 +393,37 @@ public final class TokenKeys {
                         deletion.by().user());
     }
 
-    /** With its holds and constraints, and those of its originals. */
+    /** Everything that decides whether the object may be used. */
     KeyValidity validityOf(Part part) {
         return KeyValidity.of(effective(part)).with(constraintsOf(part.handle()));
     }
 
-    KeyValidity validityWithoutHolds(ObjectHandle key) {
-        return state.lifecycles()
-                .states()
-                .validityWithoutHolds(key, part(key).map(Part::attributes).orElse(Attributes.NONE));
+    /** The same for the token key that a session object is a copy of. One that no longer exists is disabled. */
+    public KeyValidity validityOfSource(ObjectHandle key) {
+        return state.objects().containsKey(key)
+                ? validityOf(new Part(key, attributesOf(key))).withoutStart()
+                : new KeyValidity(KeyState.DISABLED, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
-    /** The constraints of an object, with those of its originals if it is readable. */
-    VersionConstraints constraintsOf(ObjectHandle object) {
-        return state.lifecycles()
-                .states()
-                .constraintsWithOriginals(
-                        object, part(object).map(Part::attributes).orElse(Attributes.NONE));
+    /** What the state of the key would follow from without holds and constraints. Changes of state apply to this. */
+    KeyValidity validityWithoutHolds(ObjectHandle key) {
+        return KeyValidity.of(overlaid(key, attributesOf(key), StateRecord::withoutHolds));
+    }
+
+    /** The constraints of an object, and those of its original. */
+    public VersionConstraints constraintsOf(ObjectHandle object) {
+        VersionConstraints own = ownConstraintsOf(object);
+        return originalOf(object).map(this::ownConstraintsOf).map(own::and).orElse(own);
+    }
+
+    private VersionConstraints ownConstraintsOf(ObjectHandle object) {
+        StateRecord record = state.lifecycles().states().of(object);
+        boolean awaitsDeletion = deletionOf(object).isPresent()
+                && !record.holds().contains(KeyHold.DELETION)
+                && attributesOf(object).objectClass().map(ObjectClass::isKey).orElse(true);
+        return awaitsDeletion
+                ? record.constraints().ofVersion().awaitingDeletion()
+                : record.constraints().ofVersion();
     }
 
     /** Ignores the constraints, and the dates of a key that is not readable. */

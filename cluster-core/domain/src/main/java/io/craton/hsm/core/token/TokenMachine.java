@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The state machine of a token. It is a pure function: the same state and command produce the same events on every
@@ -99,7 +100,13 @@ public final class TokenMachine {
             case TokenCommand.ReportUses it ->
                 state.identity().isEmpty() || state.usage().has(it.report())
                         ? Decision.unchanged()
-                        : Decision.accepted(new TokenEvent.UsesReported(it.report()), Result.NOTHING);
+                        : new Decision.Accepted<>(
+                                Stream.concat(
+                                                Stream.of(new TokenEvent.UsesReported(it.report())),
+                                                new OverlapDecisions(new TokenKeys(state, reader))
+                                                        .postponing(it.report()))
+                                        .toList(),
+                                Result.NOTHING);
             case TokenCommand.ChangeObject it -> changeObject(new TokenKeys(state, reader), it);
             case TokenCommand.DestroyObject it -> destroyObject(new TokenKeys(state, reader), it);
         };
@@ -427,7 +434,8 @@ public final class TokenMachine {
         if (current.isEmpty()) {
             return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
         }
-        Optional<KeyRefusal> protection = state.lifecycles().protection(it.object(), it.isByOperator());
+        Optional<KeyRefusal> protection =
+                state.lifecycles().protection(it.object(), it.by().user().isOperator());
         if (protection.isPresent()) {
             return Decision.refused(protection.get());
         }
@@ -437,7 +445,17 @@ public final class TokenMachine {
                 ? Decision.refused(fault.get())
                 : keys.lossOfObject(it.object())
                         .map(Decision::<TokenEvent>refused)
-                        .orElseGet(() -> new NameDecisions(keys).destroyedWithAliases(it));
+                        .orElseGet(() -> destroyed(keys, it));
+    }
+
+    /** The last event only keeps the result for a retry. */
+    private static Decision<TokenEvent> destroyed(TokenKeys keys, TokenCommand.DestroyObject it) {
+        Decision<TokenEvent> deletion = new DeletionDecisions(keys)
+                .deleteObject(it.object(), it.by())
+                .followedBy(Stream.of(new TokenEvent.ObjectDestroyed(it.cause(), it.object())));
+        return deletion instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _)
+                ? new Decision.Accepted<>(events, Result.NOTHING)
+                : deletion;
     }
 
     /** A private object does not exist for an application whose user is not logged in (PKCS#11 3.2, section 5.6). */

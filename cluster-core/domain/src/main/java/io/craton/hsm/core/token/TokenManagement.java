@@ -3,6 +3,7 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.key.ConversionProgress;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.token.TokenState.Identity;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +50,9 @@ final class TokenManagement {
             }
         });
         all.addAll(events);
+        if (events.getFirst() instanceof TokenEvent.TokenInitialized) {
+            all.add(new TokenEvent.Converted(ConversionProgress.DONE, List.of()));
+        }
         return new Decision.Accepted<>(List.copyOf(all), Result.NOTHING);
     }
 

@@ -2,6 +2,8 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.device.DeviceLedger;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.ConversionProgress;
+import io.craton.hsm.core.key.DeletedKeys;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.key.PartLedger;
 import io.craton.hsm.core.key.PartRecord;
@@ -31,7 +33,7 @@ import org.pcollections.TreePMap;
  * commits them one by one. Immutable.
  *
  * @param objects in ascending order of their handles
- * @param lifecycles of these objects; the states may also be those of destroyed keys, which their copies still follow
+ * @param lifecycles of these objects; the states may also be those of destroyed keys
  * @param totals who created these objects, and their last uses
  * @param encryptions some of the token's counts
  */
@@ -138,10 +140,14 @@ public record TokenPart(
                                 only(keys, all.states().records()),
                                 only(destroyed, all.states().destroyed()).keySet()),
                         LimitLedger.EMPTY.plus(only(keys, all.limits().keys())),
-                        DuplicatedKeys.NONE.withCopied(
-                                only(keys, all.duplicates().copied()).keySet()),
+                        DuplicatedKeys.NONE
+                                .withCopied(
+                                        only(keys, all.duplicates().copied()).keySet())
+                                .linked(only(keys, all.duplicates().originals())),
                         DeviceLedger.EMPTY,
-                        RequestLedger.EMPTY),
+                        RequestLedger.EMPTY,
+                        DeletedKeys.NONE,
+                        ConversionProgress.NOT_BEGUN),
                 only(keys, token.usage().totals()),
                 EncryptionLedger.of(TreePMap.empty(), token.encryptions().floor()));
     }
@@ -182,11 +188,16 @@ public record TokenPart(
                                 renumbered(states.records(), number),
                                 states.destroyed().keySet().stream().map(number).toList()),
                         LimitLedger.EMPTY.plus(renumbered(lifecycles.limits().keys(), number)),
-                        DuplicatedKeys.NONE.withCopied(
-                                renumbered(lifecycles.duplicates().copied(), number)
-                                        .keySet()),
+                        DuplicatedKeys.NONE
+                                .withCopied(renumbered(lifecycles.duplicates().copied(), number)
+                                        .keySet())
+                                .linked(lifecycles.duplicates().originals().stream()
+                                        .collect(Collectors.toMap(
+                                                it -> number.apply(it.getKey()), it -> number.apply(it.getValue())))),
                         DeviceLedger.EMPTY,
-                        RequestLedger.EMPTY),
+                        RequestLedger.EMPTY,
+                        DeletedKeys.NONE,
+                        ConversionProgress.NOT_BEGUN),
                 renumbered(totals, number),
                 encryptions);
     }
@@ -233,7 +244,8 @@ public record TokenPart(
                                         lifecycles.states().records(),
                                         lifecycles.states().destroyed().keySet()))
                         .with(keys.duplicates()
-                                .withCopied(lifecycles.duplicates().copied().keySet()))
+                                .withCopied(lifecycles.duplicates().copied().keySet())
+                                .linked(lifecycles.duplicates().originals()))
                         .with(keys.limits().plus(lifecycles.limits().restored().keys())));
     }
 }

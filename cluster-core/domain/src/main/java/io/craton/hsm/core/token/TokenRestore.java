@@ -4,7 +4,6 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.key.KeyLifecycles;
-import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.limit.LimitLedger;
 import io.craton.hsm.core.token.TokenState.Initialization;
@@ -64,7 +63,7 @@ public final class TokenRestore {
         KeyLifecycles keys = next.lifecycles();
         return next.objects().size() <= TokenLimits.MAX_OBJECTS
                 && keys.states().destroyed().size() <= KeyStates.MAX_DESTROYED
-                && keys.duplicates().copied().size() <= DuplicatedKeys.MAX_COPIED
+                && keys.duplicates().copied().size() <= RestoreStep.MAX_HANDLES
                 && keys.limits().keys().size() <= LimitLedger.MAX_KEYS
                 && part.handles()
                         .allMatch(handle ->

@@ -33,6 +33,7 @@ import org.pcollections.TreePMap;
  * What grows with the number of objects is in {@link Table}s, so reading it may block on the disk (ADR 33).
  *
  * @param identity empty until the token is initialised
+ * @param stored the {@link #objects}, and the deleted ones that are not erased yet
  * @param catalog follows from the objects, like {@code outlines} and {@code counts}
  * @param loginKey the data key, sealed under a secret that is not replicated and under the cluster key; present exactly
  *     while an application is logged in
@@ -46,7 +47,7 @@ import org.pcollections.TreePMap;
 public record TokenState(
         SlotId slot,
         Optional<Identity> identity,
-        Table<ObjectHandle, StoredObject> objects,
+        Table<ObjectHandle, StoredObject> stored,
         Table<ObjectHandle, StoredObject> outlines,
         ObjectCatalog catalog,
         ObjectCounts counts,
@@ -168,8 +169,12 @@ public record TokenState(
         return Wording.token(identity().map(Identity::label).orElse(""), slot.value());
     }
 
+    public LiveObjects objects() {
+        return new LiveObjects(stored, lifecycles.deleted());
+    }
+
     public Optional<StoredObject> object(ObjectHandle handle) {
-        return objects.find(handle);
+        return lifecycles.deleted().has(handle) ? Optional.empty() : stored.find(handle);
     }
 
     /**
@@ -177,7 +182,12 @@ public record TokenState(
      * its versions, and their values would hold up the token for seconds.
      */
     public Optional<StoredObject> outline(ObjectHandle handle) {
-        return outlines.find(handle).or(() -> object(handle));
+        return lifecycles.deleted().has(handle) ? Optional.empty() : storedOutline(handle);
+    }
+
+    /** As {@link #outline}, also of a deleted object. */
+    Optional<StoredObject> storedOutline(ObjectHandle handle) {
+        return outlines.find(handle).or(() -> stored.find(handle));
     }
 
     /** Whether the session is open and belongs to the application. */
@@ -351,6 +361,21 @@ public record TokenState(
         return copy(it -> outline(handle).ifPresent(it::remove));
     }
 
+    /** Takes an object out of the catalog, the counts and the statistics, but keeps its record. */
+    TokenState withUnlisted(ObjectHandle handle) {
+        return copy(it -> storedOutline(handle).ifPresent(it::unlist));
+    }
+
+    /** The reverse. The object's creator must be recorded first. */
+    TokenState withListed(ObjectHandle handle) {
+        return copy(it -> storedOutline(handle).ifPresent(it::list));
+    }
+
+    /** Drops the record of an object that is not listed. */
+    TokenState withErased(ObjectHandle handle) {
+        return copy(it -> it.erase(handle));
+    }
+
     TokenState withObjectCounter(long counter) {
         return copy(it -> it.objectCounter = counter);
     }
@@ -400,7 +425,7 @@ public record TokenState(
     /** The next state while it is being changed. */
     private final class Draft {
         Optional<Identity> identity = identity();
-        Table<ObjectHandle, StoredObject> objects = objects();
+        Table<ObjectHandle, StoredObject> objects = stored();
         Table<ObjectHandle, StoredObject> outlines = outlines();
         ObjectCatalog catalog = catalog();
         ObjectCounts counts = counts();
@@ -421,17 +446,32 @@ public record TokenState(
             } else if (before.isPresent()) {
                 outlines = outlines.minus(handle);
             }
-            catalog = catalog.with(handle, before.map(StoredObject::terms).orElse(Octets.EMPTY), object.terms());
-            before.ifPresent(it -> count(it, -1));
-            count(object, 1);
+            if (!lifecycles.deleted().has(handle)) {
+                catalog = catalog.with(handle, before.map(StoredObject::terms).orElse(Octets.EMPTY), object.terms());
+                before.ifPresent(it -> count(it, -1));
+                count(object, 1);
+            }
         }
 
         void remove(StoredObject object) {
+            unlist(object);
+            erase(object.handle());
+        }
+
+        void list(StoredObject object) {
+            count(object, 1);
+            catalog = catalog.with(object.handle(), Octets.EMPTY, object.terms());
+        }
+
+        void unlist(StoredObject object) {
             count(object, -1);
-            objects = objects.minusPresent(object.handle());
-            outlines = outlines.minus(object.handle());
             catalog = catalog.with(object.handle(), object.terms(), Octets.EMPTY);
             usage = usage.without(object.handle());
+        }
+
+        void erase(ObjectHandle handle) {
+            objects = objects.minusPresent(handle);
+            outlines = outlines.minus(handle);
         }
 
         private void count(StoredObject object, int sign) {

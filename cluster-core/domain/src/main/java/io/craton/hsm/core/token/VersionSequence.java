@@ -91,10 +91,12 @@ record VersionSequence(KeyTransaction transaction) {
 
     private Outcome<Result> addOne(ObjectHandle key, KeyCommand.AddVersion command) {
         RotationDecisions before = new RotationDecisions(transaction.access(), transaction.clock());
-        return transaction.step(key, _ -> before.add(key, command)).map(added -> {
-            before.step(key, command, KeyTransaction.objectsOf(added)).ifPresent(transaction::report);
-            return added;
-        });
+        return transaction
+                .step(key, now -> KeyTransaction.authored(now, before.add(key, command)))
+                .map(added -> {
+                    before.step(key, command, KeyTransaction.objectsOf(added)).ifPresent(transaction::report);
+                    return added;
+                });
     }
 
     /** Each private or secret key but the first object begins another version. Never empty. */

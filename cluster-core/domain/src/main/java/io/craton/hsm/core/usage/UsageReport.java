@@ -14,8 +14,16 @@ public record UsageReport(String reporter, long sequence, List<Entry> entries) {
     /** Stands for all session keys. Their uses count only for the user. */
     public static final ObjectHandle SESSION_KEYS = new ObjectHandle(0);
 
-    /** The uses of one key by one user. */
-    public record Entry(ObjectHandle key, UseTally count) {}
+    /**
+     * The uses of one key by one user.
+     *
+     * @param needsActiveKey whether a deactivated key would refuse these uses
+     */
+    public record Entry(ObjectHandle key, UseTally count, boolean needsActiveKey) {
+        public Entry(ObjectHandle key, UseTally count) {
+            this(key, count, false);
+        }
+    }
 
     public UsageReport {
         entries = List.copyOf(entries);

@@ -20,7 +20,7 @@ final class RotationRecordsTest {
             new TokenEvent.KeyRotated(
                     List.of(),
                     List.of(VersionRecord.first(Samples.OBJECT.handle(), 3)
-                            .with(Optional.of(new RotationSchedule(2_000, 500, true, 3_000)))),
+                            .with(Optional.of(new RotationSchedule(2_000, 500, true, true, 3_000, Optional.empty())))),
                     Optional.empty()));
 
     @Test

@@ -13,6 +13,8 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.ConversionProgress;
+import io.craton.hsm.core.key.Deletion;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.key.PartRecord;
@@ -23,6 +25,7 @@ import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.Restriction;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.limit.BlockRequest;
@@ -145,7 +148,7 @@ final class Samples {
                             2,
                             Key.Stage.CURRENT,
                             1_000,
-                            Optional.of(new RotationSchedule(2_000, 500, true, 3_000)),
+                            Optional.of(new RotationSchedule(2_000, 500, true, true, 3_000, Optional.empty())),
                             3)),
                     Optional.of(BY)),
             new TokenEvent.Duplicated(ObjectHandle.ofToken(1), true),
@@ -182,6 +185,17 @@ final class Samples {
             new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.of(new ScheduledDeletion(3_000, BY, 2, true))),
             new TokenEvent.DeletionScheduled(OBJECT.handle(), Optional.empty()),
             new TokenEvent.ObjectFetched(OBJECT.handle()),
+            new TokenEvent.ObjectsDeleted(new Deletion(
+                    List.of(OBJECT.handle()), new UserAndTime(new KeyUser("web", false), 1_000), 2_000, 30, 1)),
+            new TokenEvent.ObjectsUndeleted(List.of(OBJECT.handle()), 2),
+            new TokenEvent.DeletionsErased(List.of(OBJECT.handle()), true),
+            new TokenEvent.CopyLinked(ObjectHandle.ofToken(7), OBJECT.handle(), List.of(ObjectHandle.ofToken(6))),
+            new TokenEvent.OriginalReplaced(OBJECT.handle()),
+            new TokenEvent.AuthorsRecorded(
+                    List.of(OBJECT.handle()),
+                    List.of(new Restriction.Author(Restriction.EXPIRY, new KeyUser("web", false)))),
+            new TokenEvent.Converted(new ConversionProgress(1, OBJECT.handle()), List.of(OBJECT)),
+            new TokenEvent.LimitsChanged(new LimitEvent.Moved(OBJECT.handle(), ObjectHandle.ofToken(6))),
             new TokenEvent.KeysOutdated(List.of(OBJECT.handle(), ObjectHandle.ofToken(6))),
             new TokenEvent.HoldChanged(List.of(OBJECT.handle()), KeyHold.ARCHIVE, true),
             new TokenEvent.ConstraintsChanged(

@@ -3,8 +3,6 @@ package io.craton.hsm.core.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.mechanism.Mechanism;
@@ -105,7 +103,7 @@ final class KeyStateTest {
 
     private static Optional<KeyRule> checkDecryption(KeyValidity validity, Mechanism mechanism, long millis) {
         UseEffects effects = UseTable.effects(DATED, Operation.DECRYPT, mechanism, None.NONE, 0);
-        return validity.checkUse(DATED, Operation.DECRYPT, effects, millis);
+        return validity.verdict(DATED, Operation.DECRYPT, effects, millis);
     }
 
     @Test
@@ -171,16 +169,5 @@ final class KeyStateTest {
         assertThat(keys.states().of(ObjectHandle.ofToken(40_000)).state()).isEqualTo(KeyState.COMPROMISED);
         assertThat(keys.states().of(ObjectHandle.ofToken(1)).state()).isEqualTo(KeyState.COMPROMISED);
         assertThat(keys.states().of(ObjectHandle.ofToken(2))).isEqualTo(StateRecord.NONE);
-    }
-
-    @Test
-    void limitsTheGenerationsOfCopies() {
-        Outcome<Attributes> copy = Outcome.done(DATED);
-        for (int generation = 0; generation < KeyCopies.MAX_ORIGINALS; generation++) {
-            copy = copy.flatMap(it -> KeyCopies.linked(it, KEY));
-        }
-
-        assertThat(copy.map(it -> KeyCopies.originals(it).size())).isEqualTo(Outcome.done(KeyCopies.MAX_ORIGINALS));
-        assertThat(copy.flatMap(it -> KeyCopies.linked(it, KEY))).isEqualTo(Outcome.refused(Fault.ACTION_PROHIBITED));
     }
 }

@@ -38,7 +38,7 @@ final class Allowances {
     /** Takes a use, or asks for a block and returns false. */
     boolean take(KeyEntry entry) {
         Allowance allowance = allowances.computeIfAbsent(
-                entry.key().handle(),
+                entry.limitHolder(),
                 key -> new Allowance(
                         new HeldUses(key, LimitedOperation.SIGN, "n" + node.index() + "/" + world.nextUnique())));
         boolean isForEntry = allowance.askedFor == entry || world.deviates(Deviation.BLOCK_OUTLIVES_ITS_LIMIT);

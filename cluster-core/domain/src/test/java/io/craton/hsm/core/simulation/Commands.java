@@ -50,7 +50,7 @@ final class Commands {
                         session,
                         new StoredObject(key, UID, false, version(world), Optional.of(new SealedMaterial(MATERIAL))));
             case ClientOperation.Destroy(var session, ObjectHandle key) ->
-                new TokenCommand.DestroyObject(cause, session, key);
+                new TokenCommand.DestroyObject(cause, session, key, new UserAndTime(new KeyUser("web", false), 1));
             case ClientOperation.OnKey _ -> throw new IllegalArgumentException("decided by the lifecycle handler");
         };
     }

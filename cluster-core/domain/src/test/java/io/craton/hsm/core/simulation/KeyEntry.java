@@ -1,6 +1,7 @@
 package io.craton.hsm.core.simulation;
 
 import io.craton.hsm.core.id.ApplicationId;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -18,6 +19,7 @@ record KeyEntry(
         ApplicationId application,
         KeyValidity validity,
         boolean isLimited,
+        ObjectHandle limitHolder,
         long keyEpoch,
         long loginEpoch) {
     static KeyEntry of(TokenHistory token, StoredObject key, ApplicationId application) {
@@ -26,7 +28,8 @@ record KeyEntry(
                 key,
                 application,
                 keys.states().of(key.handle()).validity(),
-                keys.limits().key(key.handle()).limits().restrict(LimitedOperation.SIGN),
+                keys.limitsOf(key.handle()).limits().restrict(LimitedOperation.SIGN),
+                keys.limitHolderOf(key.handle()),
                 token.epoch(key.handle()),
                 token.epoch(application));
     }

@@ -98,6 +98,11 @@ final class KeyOperators {
         };
     }
 
+    /** The first version of the key that has this one. */
+    static ObjectHandle keyOf(ObjectHandle version) {
+        return version.equals(SUSPENDED) || version.equals(LIMITED) ? version : ROTATED;
+    }
+
     /** The versions of the rotated key, oldest first. */
     static List<VersionRecord> versions(TokenState token) {
         return token.lifecycles().versions().seriesOf(VersionRecord.first(ROTATED, 1));
@@ -150,8 +155,7 @@ final class KeyOperators {
     /** A limit that is already used up, one that will be soon, or one that allows large blocks. */
     private KeyChange limit(ObjectHandle key) {
         long used = known().lifecycles()
-                .limits()
-                .key(key)
+                .limitsOf(key)
                 .counter(LimitedOperation.SIGN)
                 .total();
         long total = Math.max(0, used + (world.chance(300) ? 500 : world.between(-5, 20)));

@@ -46,7 +46,7 @@ final class LifecycleInvariants {
     /** The uids of the acknowledged versions. */
     private final Map<ObjectHandle, Octets> versions = new HashMap<>();
 
-    /** By key and epoch, the committed limits, beginning with the latest that was acknowledged. */
+    /** By key and stamp, the committed limits of all its versions together, beginning with the latest that was acknowledged. */
     private final Map<ObjectHandle, NavigableMap<Long, Long>> limits = new HashMap<>();
 
     /** The keys with an acknowledged limit. */
@@ -82,7 +82,8 @@ final class LifecycleInvariants {
                 it.key()
                         .limits()
                         .on(LimitedOperation.SIGN)
-                        .forEach(limit -> limitsOf(it.handle()).put(after.epoch(it.handle()), limit.max()));
+                        .forEach(
+                                limit -> limitsOf(it.handle()).put(after.state().stamp(), limit.max()));
             case TokenEvent.KeyEvent _ -> {}
         }
         requireAcknowledgedVersions();
@@ -150,8 +151,9 @@ final class LifecycleInvariants {
             tally.suspensions++;
         }
         if (operation instanceof ClientOperation.ChangeKey it && it.change() instanceof KeyChange.SetLimits) {
-            limited.add(key);
-            Long acknowledged = limitsOf(key).floorKey(epoch);
+            limited.add(KeyOperators.keyOf(key));
+            Long acknowledged = limitsOf(key)
+                    .floorKey(concluded.getOrDefault(request, decided).state().stamp());
             if (acknowledged != null) {
                 limitsOf(key).headMap(acknowledged).clear();
             }
@@ -165,8 +167,8 @@ final class LifecycleInvariants {
         Invariants.require(
                 suspension < activated.getOrDefault(key, 0L) && suspension <= entry.keyEpoch(),
                 "a key was used after its suspension was acknowledged");
-        if (entry.isLimited() || limited.contains(key)) {
-            countUse(key);
+        if (entry.isLimited() || limited.contains(KeyOperators.keyOf(key))) {
+            countUse(KeyOperators.keyOf(key));
         }
     }
 
@@ -180,6 +182,6 @@ final class LifecycleInvariants {
     }
 
     private NavigableMap<Long, Long> limitsOf(ObjectHandle key) {
-        return limits.computeIfAbsent(key, _ -> new TreeMap<>());
+        return limits.computeIfAbsent(KeyOperators.keyOf(key), _ -> new TreeMap<>());
     }
 }

@@ -60,7 +60,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
     private static List<Object> leased(TokenState token, ObjectHandle key) {
         KeyLifecycles keys = token.lifecycles();
         return List.of(
-                token.object(key), keys.states().of(key), keys.limits().key(key).limits());
+                token.object(key), keys.states().of(key), keys.limitsOf(key).limits(), keys.limitHolderOf(key));
     }
 
     private static Optional<ObjectHandle> keyOf(TokenEvent event) {
@@ -111,6 +111,13 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.PartsRecorded _,
                     TokenEvent.ObjectFetched _,
                     TokenEvent.KeysOutdated _,
+                    TokenEvent.ObjectsDeleted _,
+                    TokenEvent.ObjectsUndeleted _,
+                    TokenEvent.DeletionsErased _,
+                    TokenEvent.CopyLinked _,
+                    TokenEvent.OriginalReplaced _,
+                    TokenEvent.AuthorsRecorded _,
+                    TokenEvent.Converted _,
                     TokenEvent.RequestRemembered _,
                     TokenEvent.PartsDestroyed _,
                     TokenEvent.DeletionScheduled _,

@@ -68,7 +68,7 @@ final class ContextLoginTest {
     @Test
     void endsWithTheSessionWithTheLoginAndWithTheKey() {
         life.withContextLogin(1);
-        life.done(new TokenCommand.DestroyObject(life.next(APP), SESSION, PRIVATE_OBJECT));
+        life.done(new TokenCommand.DestroyObject(life.next(APP), SESSION, PRIVATE_OBJECT, TokenBuilder.BY));
         assertThat(spend(1, INPUT)).isEqualTo(Decision.refused(Fault.KEY_HANDLE_INVALID));
 
         logIn();

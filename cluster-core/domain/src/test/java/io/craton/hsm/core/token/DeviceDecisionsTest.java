@@ -144,10 +144,14 @@ final class DeviceDecisionsTest {
         store("a");
         apply(lateExpiry);
         apply(new LedgerCommand.Release("a", LUNA));
-        token.done(new TokenCommand.DestroyObject(token.next(APP), session, ObjectHandle.ofToken(1)));
+        token.done(new TokenCommand.DestroyObject(token.next(APP), session, ObjectHandle.ofToken(1), TokenBuilder.BY));
         assertPending();
 
         token.evolve(new TokenEvent.PartsDestroyed(List.of(ObjectHandle.ofToken(2))));
+        // The first one can still be undeleted.
+        assertPending();
+
+        token.evolve(new TokenEvent.DeletionsErased(List.of(ObjectHandle.ofToken(1)), true));
         assertPending(Stage.TOMBSTONE);
         assertThat(store("a")).isEqualTo(REFUSED);
     }

@@ -9,8 +9,6 @@ import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.codec.TokenEventCodec;
 import io.craton.hsm.core.codec.TokenStateCodec;
 import io.craton.hsm.core.fault.Fault;
-import io.craton.hsm.core.fault.Outcome;
-import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
@@ -20,6 +18,7 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
@@ -37,10 +36,7 @@ import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
-import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.LimitChange;
-import io.craton.hsm.core.limit.LimitEvent;
-import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.Operation;
@@ -51,8 +47,6 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.rules.KeyRule;
-import io.craton.hsm.core.table.MemoryRecords;
-import io.craton.hsm.core.table.Table;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +63,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.pcollections.TreePMap;
 
 /** Which objects form a key, and what the changes of a key do to them. */
 final class KeyDecisionsTest {
@@ -138,78 +131,35 @@ final class KeyDecisionsTest {
     void makesALookupDependOnTheKeyAndItsOriginalsButNotOnOtherKeys() {
         ObjectHandle original = create(privateKey("original"));
         ObjectHandle other = create(privateKey("other"));
-        ObjectHandle copy = create(((Outcome.Done<Attributes>) KeyCopies.linked(privateKey("copy"), original)).value());
+        ObjectHandle copy = create(KeyCopies.linked(privateKey("copy"), original));
         KeyQuestion find = new KeyQuestion.Find(KeySelector.name("copy"));
 
         assertThat(Stream.of(original, other, copy).filter(it -> dependsOn(find, it)))
                 .containsExactly(original, copy);
         assertThat(dependsOn(new KeyQuestion.Find(KeySelector.name("missing")), other))
                 .isFalse();
-        assertThat(dependsOn(new KeyQuestion.ListPage("", copy, 1), other)).isTrue();
+        assertThat(dependsOn(new KeyQuestion.ListPage(KeyGroup.ALL, "", copy, 1), other))
+                .isTrue();
     }
 
     private ObjectHandle copyOf(ObjectHandle original, String label) {
         token.done(new TokenCommand.Duplicate(original, false));
-        return create(Refusal.valueOf(KeyCopies.linked(privateKey(label), original)));
+        return create(KeyCopies.linked(privateKey(label), original));
     }
 
     @Test
-    void destroyingAKeyWithALimitDoesNotFreeItsCopies() {
+    void boundsTheCopiesOfAKey() {
         ObjectHandle original = create(privateKey("original"));
-        ObjectHandle copy = copyOf(original, "copy");
-        change(original, limit());
+        ObjectHandle copy = original;
+        for (int i = 0; i < DuplicatedKeys.MAX_COPIES; i++) {
+            copy = copyOf(copy, "copy " + i);
+        }
 
-        change(original, new KeyChange.Destroy(true));
-
-        assertThat(key(copy).state()).isEqualTo(KeyState.DISABLED);
-    }
-
-    @Test
-    void copiesNoFurtherKeyWhenItCanRememberNoMore() {
-        ObjectHandle copied = create(privateKey("copied"));
-        ObjectHandle other = create(privateKey("other"));
-        Table<ObjectHandle, Boolean> others = Table.stored(
-                DuplicatedKeys.NONE.copied().layout(),
-                new MemoryRecords(TreePMap.empty()),
-                DuplicatedKeys.MAX_COPIED - 1);
-        DuplicatedKeys most = new DuplicatedKeys(others, Optional.empty()).with(copied, false);
-        TokenState full =
-                token.state().withLifecycles(token.state().lifecycles().with(most));
-
-        assertThat(TokenMachine.decide(full, new TokenCommand.Duplicate(other, false)))
-                .isEqualTo(Decision.refused(Fault.DEVICE_MEMORY));
-        assertThat(List.of(new TokenCommand.Duplicate(copied, false), new TokenCommand.Duplicate(other, true)))
-                .allMatch(it -> TokenMachine.decide(full, it) instanceof Decision.Accepted);
-    }
-
-    @Test
-    void aCopyTakesNoLimitBecauseTheOriginalAndTheOtherCopiesWouldEscapeIt() {
-        ObjectHandle original = create(privateKey("original"));
-        ObjectHandle copy = copyOf(original, "copy");
-        ObjectHandle limited = copyOf(original, "limited while it was unreadable");
-        LimitedKey earlier = LimitedKey.UNLIMITED.with(limit().change().applyTo(KeyLimits.NONE));
-        token.evolve(new TokenEvent.LimitsChanged(new LimitEvent.KeyUpdated(limited, earlier, false)));
-
-        assertThat(change(copy, limit())).isEqualTo(refused(KeyRefusal.LIMIT_ON_COPY));
-
-        assertThat(change(limited, limit(3))).isEqualTo(refused(KeyRefusal.LIMIT_ON_COPY));
-
-        change(limited, new KeyChange.SetLimits(new LimitChange.RemoveLimits(LimitedOperation.SIGN, true, true)));
-        assertThat(token.state().lifecycles().limits().key(limited).limits()).isEqualTo(KeyLimits.NONE);
-    }
-
-    @Test
-    void aCopyOfADestroyedKeyTakesNoLimitAndIsDisabledWithTheOtherCopies() {
-        ObjectHandle original = create(privateKey("original"));
-        ObjectHandle shown = copyOf(original, "shown");
-        ObjectHandle hidden = copyOf(original, "hidden");
-        change(original, new KeyChange.Destroy(true));
-
-        assertThat(change(shown, limit())).isEqualTo(refused(KeyRefusal.LIMIT_ON_COPY));
-        change(shown, new KeyChange.SetHold(KeyHold.OPERATOR, true));
-        assertThat(key(hidden).state()).isEqualTo(KeyState.DISABLED);
-        change(shown, new KeyChange.SetHold(KeyHold.OPERATOR, false));
-        assertThat(Stream.of(shown, hidden)).allMatch(it -> key(it).state() == KeyState.ACTIVE);
+        assertThat(creation(KeyCopies.linked(privateKey("one more"), copy)))
+                .isEqualTo(refused(KeyRefusal.TOO_MANY_COPIES));
+        change(copy, new KeyChange.DestroyObject());
+        assertThat(creation(KeyCopies.linked(privateKey("too late"), copy))).isEqualTo(refused(KeyRefusal.NO_SUCH_KEY));
+        assertThat(creation(KeyCopies.linked(privateKey("one more"), original))).isInstanceOf(Result.Objects.class);
     }
 
     private static KeyChange.SetLimits limit() {
@@ -236,7 +186,9 @@ final class KeyDecisionsTest {
                     .build());
         }
 
-        KeyPage page = ((KeyQuestion.Listed) ask(new KeyQuestion.ListPage("other", new ObjectHandle(0), 1))).page();
+        KeyPage page = ((KeyQuestion.Listed)
+                        ask(new KeyQuestion.ListPage(KeyGroup.ALL, "other", new ObjectHandle(0), 1)))
+                .page();
 
         assertThat(page.isLast()).isFalse();
     }
@@ -503,7 +455,7 @@ final class KeyDecisionsTest {
                                 new KeyChange.ScheduleDeletion(90 * DAY, true, true))
                         .map(it -> change(first, it)))
                 .containsOnly(refused(KeyRefusal.WAITING_PERIOD));
-        assertThat(done(new TokenCommand.DestroyObject(token.next(APP), SESSION, first)))
+        assertThat(done(new TokenCommand.DestroyObject(token.next(APP), SESSION, first, TokenBuilder.BY)))
                 .isEqualTo(refused(KeyRefusal.WAITING_PERIOD));
         assertThat(addVersion(first, 2, secret("db"), Staging.REPLACE)).isEqualTo(refused(KeyRefusal.WAITING_PERIOD));
 
@@ -671,8 +623,8 @@ final class KeyDecisionsTest {
                         .put(AttributeType.VENDOR_COPY_OF, Octets.EMPTY)
                         .build()))
                 .isEqualTo(refused(KeyRefusal.NAME_TAKEN));
-        assertThat(creation(Refusal.valueOf(KeyCopies.linked(copy, other)))).isEqualTo(refused(KeyRefusal.NAME_TAKEN));
-        assertThat(creation(Refusal.valueOf(KeyCopies.linked(copy, first)))).isInstanceOf(Result.Objects.class);
+        assertThat(creation(KeyCopies.linked(copy, other))).isEqualTo(refused(KeyRefusal.NAME_TAKEN));
+        assertThat(creation(KeyCopies.linked(copy, first))).isInstanceOf(Result.Objects.class);
     }
 
     @Test
@@ -749,7 +701,7 @@ final class KeyDecisionsTest {
         ObjectHandle certificate = create(certificate("www"));
         ObjectHandle publicKey = create(publicKey("www", "www"));
 
-        token.done(new TokenCommand.DestroyObject(token.next(APP), SESSION, key));
+        token.done(new TokenCommand.DestroyObject(token.next(APP), SESSION, key, TokenBuilder.BY));
 
         assertThat(key(certificate).handles()).containsExactly(publicKey, certificate);
     }
@@ -973,7 +925,7 @@ final class KeyDecisionsTest {
         List<Key> keys = new ArrayList<>();
         KeyPage page = new KeyPage("", List.of(), new ObjectHandle(0), false, Optional.empty(), 0, false);
         while (!page.isLast()) {
-            page = ((KeyQuestion.Listed) ask(new KeyQuestion.ListPage("", page.reached(), 1))).page();
+            page = ((KeyQuestion.Listed) ask(new KeyQuestion.ListPage(KeyGroup.ALL, "", page.reached(), 1))).page();
             keys.addAll(page.keys());
         }
         return keys;

@@ -206,9 +206,13 @@ final class TokenMachineTableTest {
         commands.put("ChangeObject(public)", change(mine, PUBLIC_OBJECT, false));
         commands.put("ChangeObject(private)", change(mine, PRIVATE_OBJECT, true));
         commands.put("ChangeObject(to private)", change(mine, PUBLIC_OBJECT, true));
-        commands.put("DestroyObject(public)", new TokenCommand.DestroyObject(mine, FIRST, PUBLIC_OBJECT));
-        commands.put("DestroyObject(private)", new TokenCommand.DestroyObject(mine, FIRST, PRIVATE_OBJECT));
-        commands.put("DestroyObject(none)", new TokenCommand.DestroyObject(mine, FIRST, ObjectHandle.ofToken(77)));
+        commands.put(
+                "DestroyObject(public)", new TokenCommand.DestroyObject(mine, FIRST, PUBLIC_OBJECT, TokenBuilder.BY));
+        commands.put(
+                "DestroyObject(private)", new TokenCommand.DestroyObject(mine, FIRST, PRIVATE_OBJECT, TokenBuilder.BY));
+        commands.put(
+                "DestroyObject(none)",
+                new TokenCommand.DestroyObject(mine, FIRST, ObjectHandle.ofToken(77), TokenBuilder.BY));
         commands.put("Duplicate", new TokenCommand.Duplicate(PRIVATE_OBJECT, false));
         Optional<Requester.InSession> session = Optional.of(new Requester.InSession(FIRST, mine));
         KeyChange suspension = new KeyChange.SetState(KeyState.SUSPENDED, "test", 0);
@@ -360,7 +364,7 @@ final class TokenMachineTableTest {
                 new TokenCommand.Attach(OTHER, FIRST, "node2"),
                 new TokenCommand.CreateObjects(theirs, FIRST, List.of(TokenBuilder.newObject(false)), TokenBuilder.BY),
                 change(theirs, PUBLIC_OBJECT, false),
-                new TokenCommand.DestroyObject(theirs, FIRST, PUBLIC_OBJECT));
+                new TokenCommand.DestroyObject(theirs, FIRST, PUBLIC_OBJECT, TokenBuilder.BY));
         states().forEach((name, state) -> {
             if (state.identity().isPresent()) {
                 assertThat(foreign)

@@ -487,7 +487,9 @@ final class TokenMachineTest {
         life.evolve(new TokenEvent.ObjectsCreated(Optional.of(creating), List.of(), TokenBuilder.BY));
 
         Cause destroying = new Cause(request, 0, Optional.of(Octets.ofHex("02020202020202020202020202020202")));
-        assertThat(TokenMachine.decide(life.state(), new TokenCommand.DestroyObject(destroying, FIRST, PUBLIC_OBJECT)))
+        assertThat(TokenMachine.decide(
+                        life.state(),
+                        new TokenCommand.DestroyObject(destroying, FIRST, PUBLIC_OBJECT, TokenBuilder.BY)))
                 .isEqualTo(Decision.refused(Fault.REQUEST_NUMBER_REUSED));
         Result made = new Result.Objects(List.of());
         assertThat(TokenMachine.decide(life.state(), new TokenCommand.FindResult(creating)))

@@ -90,7 +90,7 @@ public final class TokenWalk {
             case 25, 26 ->
                 new TokenCommand.ChangeObject(
                         cause(app), session(app), newObject().withHandle(object()));
-            case 27, 28 -> new TokenCommand.DestroyObject(cause(app), session(app), object());
+            case 27, 28 -> new TokenCommand.DestroyObject(cause(app), session(app), object(), TokenBuilder.BY);
             case 29 ->
                 new TokenCommand.EvictApplication(application(app), cause(app).request());
             case 30 -> new TokenCommand.EvictSession(session(app), cause(app).request());

@@ -1,7 +1,10 @@
 package io.craton.hsm.formats.inventory;
 
+import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.NamedCurve;
+import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.mechanism.Transition;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -10,10 +13,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +77,24 @@ public enum InventoryRule {
             "NSA, CNSA 2.0",
             LocalDate.MIN,
             (key, _) -> !isCnsa2(key)),
+    SEVERAL_PURPOSES(
+            "several-purposes",
+            Policy.PURPOSE,
+            "Has more than one purpose, such as signing and decrypting",
+            "SP 800-57 Part 1 Rev. 5, section 5.2",
+            null,
+            (key, _) -> key.isOwn()
+                    && Stream.of(KeyPurpose.values())
+                                    .filter(it -> it.isAllowedBy(key.attributes()))
+                                    .count()
+                            > 1),
+    UNAUTHENTICATED_MODES(
+            "unauthenticated-modes",
+            Policy.PURPOSE,
+            "Decrypts in modes without authentication, such as AES-CTR or raw RSA",
+            "SP 800-38A, SP 800-56B Rev. 2",
+            null,
+            (key, _) -> key.attributes().flag(AttributeType.DECRYPT) && decryptsUnauthenticated(key)),
     OLD_KEY(
             "old-key",
             Policy.AGE,
@@ -99,10 +122,11 @@ public enum InventoryRule {
         NIST,
         POST_QUANTUM,
         CNSA_2,
+        PURPOSE,
         AGE,
         UNUSED;
 
-        public static final Set<Policy> DEFAULT = Set.of(NIST, POST_QUANTUM, AGE, UNUSED);
+        public static final Set<Policy> DEFAULT = Set.of(NIST, POST_QUANTUM, PURPOSE, AGE, UNUSED);
 
         public String id() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -214,5 +238,14 @@ public enum InventoryRule {
 
     public String source() {
         return source;
+    }
+
+    private static boolean decryptsUnauthenticated(Key key) {
+        List<Mechanism> allowed = key.attributes().mechanisms(AttributeType.ALLOWED_MECHANISMS);
+        return (allowed.isEmpty() ? List.of(Mechanism.values()) : allowed)
+                .stream()
+                        .anyMatch(it -> it.accepts(key.type())
+                                && it.does(Operation.DECRYPT)
+                                && !it.algorithm().isAuthenticated());
     }
 }

@@ -57,9 +57,10 @@ final class OcsfEvent {
             "RemoveRotationSchedule",
             "ScheduleKeyDeletion",
             "CancelKeyDeletion",
+            "UndeleteKey",
             "ReplaceCertificates",
             "SetStatefulSigning");
-    private static final Set<String> DELETE = Set.of("DestroyObject", "DestroyKey", "DeleteAuditRecords");
+    private static final Set<String> DELETE = Set.of("DestroyObject", "DestroyKey", "PurgeKey", "DeleteAuditRecords");
 
     /** The OCSF category, class and activity of an event. */
     private record Kind(int category, String categoryName, int type, String typeName, int activity, String name) {

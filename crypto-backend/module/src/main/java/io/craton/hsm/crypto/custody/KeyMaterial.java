@@ -1,9 +1,11 @@
 package io.craton.hsm.crypto.custody;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.device.DeviceEntry;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.crypto.memory.Secrets;
+import io.craton.hsm.crypto.seal.KeyFingerprint;
 import io.craton.hsm.crypto.seal.Sealer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -84,6 +86,13 @@ public abstract sealed class KeyMaterial implements AutoCloseable {
                         ? sealer.seal(new byte[1], ofEntry(it.entry, context))
                         : sealer.seal(content(), context),
                 entry());
+    }
+
+    /** The {@link KeyFingerprint} of a secret key. Empty for a key in a device, and for a value that could be guessed. */
+    public Optional<Octets> fingerprint() {
+        return this instanceof InMemory it && it.content.length() >= KeyFingerprint.BYTES
+                ? Optional.of(KeyFingerprint.of(it.content))
+                : Optional.empty();
     }
 
     /** Empty unless the key is in a device. */

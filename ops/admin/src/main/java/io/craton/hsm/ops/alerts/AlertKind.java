@@ -247,6 +247,13 @@ public enum AlertKind {
             NONE,
             "A key is near its usage limit or blocked",
             "Run 'craton-admin key limit show'. Replace the key, or raise its limit."),
+    PREVIOUS_VERSION_IN_USE(
+            "previous-version-in-use",
+            WARNING,
+            TOKEN,
+            NONE,
+            "A program still signs or encrypts with a previous version",
+            "Reload or reconfigure the program, so that it uses the current version of the key."),
     PLAIN_KEY_FILE(
             "plain-key-file",
             WARNING,

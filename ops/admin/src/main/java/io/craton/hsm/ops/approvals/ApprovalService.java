@@ -94,7 +94,10 @@ public final class ApprovalService implements AutoCloseable {
                     + (terms.digests().isEmpty()
                             ? " any data"
                             : " " + Wording.count(terms.digests().size(), "given digest"))
-                    + " with " + access.keyName() + ", "
+                    + " with " + access.keyName()
+                    + terms.unauthenticatedMode()
+                            .map(it -> " in the unauthenticated mode " + it.name())
+                            .orElse("") + ", "
                     + (terms.uses() == 1 ? "once" : "at most " + terms.uses() + " times")
                     + " within " + PeriodText.of(terms.periodMillis());
         }

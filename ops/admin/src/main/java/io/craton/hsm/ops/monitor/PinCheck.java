@@ -1,8 +1,10 @@
 package io.craton.hsm.ops.monitor;
 
 import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.actors.view.PreviousVersionUse;
 import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenDetails.PinStatus;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.TokenView;
@@ -13,6 +15,8 @@ import io.craton.hsm.core.limit.KeyName;
 import io.craton.hsm.core.limit.LimitWarnings;
 import io.craton.hsm.ops.alerts.AlertKind;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds locked PINs, and keys at their usage limits. Asks the leaders of the tokens only after a change, so an idle node does not. Not thread-safe. */
+/** Finds locked PINs, keys at their usage limits, and previous versions in use. Asks the leaders of the tokens only after a change, so an idle node does not. Not thread-safe. */
 final class PinCheck {
     /** Limits the work on a busy cluster, where tokens change all the time. */
     static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
@@ -68,7 +72,9 @@ final class PinCheck {
 
     /** @param change increases with every change of a token */
     void refresh(long change, long nanos) {
-        if ((isComplete && change == readAtChange) || nanos - readNanos < MIN_INTERVAL.toNanos()) {
+        // This alert also ends by time alone.
+        boolean awaitsEnd = findings().stream().anyMatch(it -> it.kind() == AlertKind.PREVIOUS_VERSION_IN_USE);
+        if ((isComplete && change == readAtChange && !awaitsEnd) || nanos - readNanos < MIN_INTERVAL.toNanos()) {
             return;
         }
         readNanos = nanos;
@@ -140,7 +146,22 @@ final class PinCheck {
                         names -> (keys("Blocked by a restore in " + name, it.blocked(), names)
                                         + keys("At 90 % of a limit or more in " + name, it.nearlyUsedUp(), names))
                                 .strip()));
-        return Stream.concat(pins, keys).toList();
+        Stream<Finding> versions = Stream.of(token.previousVersions())
+                .filter(it -> !it.isEmpty())
+                .map(uses -> Finding.ofKeys(
+                        AlertKind.PREVIOUS_VERSION_IN_USE,
+                        subject,
+                        names -> "In " + name + ": "
+                                + uses.stream().map(it -> inWords(it, names)).collect(Collectors.joining("; ")) + "."));
+        return Stream.of(pins, keys, versions).flatMap(it -> it).toList();
+    }
+
+    private static String inWords(PreviousVersionUse use, Function<KeyName, String> names) {
+        return Wording.quote(use.user()) + " uses " + names.apply(use.key())
+                + (use.isPostponable()
+                        ? ", which stays active while it is in use"
+                        : ", with an overlap until "
+                                + Instant.ofEpochMilli(use.endMillis()).truncatedTo(ChronoUnit.SECONDS));
     }
 
     private static String keys(String what, List<KeyName> keys, Function<KeyName, String> names) {

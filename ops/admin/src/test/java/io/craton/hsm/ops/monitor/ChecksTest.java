@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.admin.NodeAnswer;
 import io.craton.hsm.actors.admin.NodeDescription;
 import io.craton.hsm.actors.admin.NodeDescription.Role;
+import io.craton.hsm.actors.view.PreviousVersionUse;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.audit.AuditProblem;
@@ -36,6 +37,7 @@ import io.craton.hsm.ops.route.cluster.ClusterViews;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -277,8 +279,39 @@ class ChecksTest {
                 status,
                 status,
                 LimitWarnings.NONE,
+                List.of(),
                 false,
                 List.of());
+    }
+
+    @Test
+    void namesWhoUsesAPreviousVersionUntilThatHasStopped() {
+        TokenDetails clear = token(PinStanding.CLEAR);
+        List<PreviousVersionUse> uses = new ArrayList<>(List.of(
+                new PreviousVersionUse(new KeyName(new ObjectHandle(6), "web.v1", false), "shop", 60_000, false)));
+        PinCheck check = new PinCheck(
+                () -> Optional.of(new TokenSlots(List.of(new SlotId(0)), List.of())),
+                _ -> Optional.of(new TokenDetails(
+                        clear.description(),
+                        3,
+                        clear.userPin(),
+                        clear.soPin(),
+                        LimitWarnings.NONE,
+                        List.copyOf(uses),
+                        false,
+                        List.of())),
+                0);
+
+        check.refresh(1, 0);
+        assertThat(check.findings())
+                .singleElement()
+                .extracting(Finding::detail)
+                .asString()
+                .endsWith("\"shop\" uses key \"web.v1\", with an overlap until 1970-01-01T00:01:00Z.");
+
+        uses.clear();
+        check.refresh(1, PinCheck.MIN_INTERVAL.toNanos());
+        assertThat(check.findings()).isEmpty();
     }
 
     @Test
@@ -292,7 +325,7 @@ class ChecksTest {
         PinCheck check = new PinCheck(
                 () -> Optional.of(new TokenSlots(List.of(new SlotId(0)), List.of())),
                 _ -> Optional.of(new TokenDetails(
-                        clear.description(), 3, clear.userPin(), clear.soPin(), limits, false, List.of())),
+                        clear.description(), 3, clear.userPin(), clear.soPin(), limits, List.of(), false, List.of())),
                 0);
         check.refresh(1, 0);
         AlertTracker tracker = new AlertTracker(Duration.ZERO, 0);

@@ -76,6 +76,18 @@ class InventoryTest {
     }
 
     @Test
+    void flagsKeysWithSeveralPurposesOrUnauthenticatedModes() {
+        keys.generate("aes", "default");
+        keys.generateUnbound("open");
+        KeyFixture.done(keys.call(
+                AdminOperation.KEY_GENERATE, "", Map.of("type", "ec", "label", "both", "usage", "sign,derive")));
+
+        assertThat(report(Map.of("policies", "purpose")).keys())
+                .extracting(InventoryKey::findings)
+                .containsExactly(List.of(), List.of("unauthenticated-modes"), List.of("several-purposes"));
+    }
+
+    @Test
     void refusesUnknownPoliciesAndCursors() {
         assertThat(KeyFixture.refusal(keys.call(AdminOperation.KEY_INVENTORY, "", Map.of("policies", "nist,"))))
                 .contains("post-quantum");

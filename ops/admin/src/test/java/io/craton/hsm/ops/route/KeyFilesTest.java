@@ -248,9 +248,9 @@ class KeyFilesTest {
 
         set(AttributeType.VENDOR_USAGE_LIMITS, text("sign=5"));
 
-        assertThat(refusal(exported("copy", "pem"))).contains("it is a copy of a key that has usage limits");
+        assertThat(refusal(exported("copy", "pem"))).contains("it has usage limits");
         keys.as("app", 1, session -> new HsmRequest.DestroyObject(session, key));
-        assertThat(refusal(exported("copy", "pem"))).contains("disabled");
+        assertThat(refusal(exported("copy", "pem"))).contains("it has usage limits");
     }
 
     private void set(AttributeType type, AttributeValue value) {

@@ -261,6 +261,13 @@ public final class KeyFixture implements AutoCloseable {
                 .asText();
     }
 
+    /** An AES key that allows every mode. */
+    public String generateUnbound(String label) {
+        return done(call(AdminOperation.KEY_GENERATE, "", Map.of("type", "aes", "label", label, "bound", false)))
+                .path("key")
+                .asText();
+    }
+
     public JsonNode list(Map<String, String> query) {
         return done(call(AdminOperation.KEY_LIST, "", query));
     }

@@ -7,9 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.edge.TokenTraffic.Cost;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.ops.http.RouteCaller;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.util.Base64;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +70,24 @@ class OperatorChangeCostTest {
         assertThat(cost.messages()).as("messages of %s", cost).isNotEmpty().hasSizeLessThanOrEqualTo(messages);
         assertThat(cost.commits()).as("commits of %s", cost).isEqualTo(1);
         assertThat(cost.messages()).containsOnlyOnce("ChangeKey");
+    }
+
+    @Test
+    void importsAKeyPairWithoutAPin() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        String file = Base64.getEncoder()
+                .encodeToString(generator.generateKeyPair().getPrivate().getEncoded());
+        byte[] body = ("{\"label\":\"imported\",\"file\":\"" + file + "\"}").getBytes(UTF_8);
+
+        done(keys.json.ask(
+                keys.caller.offering(TokenCredential.WithoutPin.ROLE),
+                AdminOperation.KEY_IMPORT,
+                Map.of("slot", "0"),
+                Map.of(),
+                body));
+
+        assertThat(keys.labelled("imported")).isNotEmpty();
     }
 
     private String newKey() {

@@ -26,7 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 
@@ -68,9 +67,8 @@ record BackedUpObjects(
                         : stored.attributes().toByteArray());
     }
 
-    /** @param number the handle in the backup; empty for a destroyed key that no copy needs */
-    StoredObject toBackup(StoredObject stored, Function<ObjectHandle, Optional<ObjectHandle>> number) {
-        Attributes attributes = KeyCopies.renumbered(attributes(stored), number);
+    StoredObject toBackup(StoredObject stored) {
+        Attributes attributes = attributes(stored);
         return new StoredObject(
                 stored.handle(),
                 stored.uid(),
@@ -90,7 +88,7 @@ record BackedUpObjects(
      * @throws CorruptRecordException if no token could have stored the object
      */
     StoredObject fromBackup(StoredObject saved, UnaryOperator<ObjectHandle> number, boolean isApprovedMode) {
-        Attributes attributes = KeyCopies.renumbered(checked(saved), handle -> Optional.of(number.apply(handle)));
+        Attributes attributes = KeyCopies.renumbered(checked(saved), number);
         Attributes.Builder restored = attributes.toBuilder();
         ORIGIN.stream().filter(attributes::has).forEach(type -> restored.put(type, false));
         OVERLAID.forEach(restored::remove);

@@ -4,7 +4,6 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.token.TokenPart;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -15,10 +14,9 @@ final class HandleNumbers {
     private final long[] sorted;
     private final int count;
 
-    /** @param more handles that only the attributes of objects contain */
-    HandleNumbers(Stream<TokenPart> parts, LongStream more) {
-        sorted = LongStream.concat(
-                        parts.flatMap(part -> part.handles().distinct()).mapToLong(ObjectHandle::value), more)
+    HandleNumbers(Stream<TokenPart> parts) {
+        sorted = parts.flatMap(part -> part.handles().distinct())
+                .mapToLong(ObjectHandle::value)
                 .toArray();
         Arrays.sort(sorted);
         int distinct = 0;

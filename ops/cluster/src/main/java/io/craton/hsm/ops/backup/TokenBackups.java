@@ -12,7 +12,6 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.WrappedSecret;
@@ -49,7 +48,6 @@ import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.LongStream;
 
 /**
  * Writes the backup of one token, and restores it into an empty slot of any cluster. The backup contains no PIN and no
@@ -138,21 +136,18 @@ public record TokenBackups(
         BackedUpObjects objects = objects(token.slot(), dataKey, key);
         IntConsumer examined = counter(Step.EXAMINING, token.objects().size(), progress);
         Set<ObjectHandle> omitted = new HashSet<>();
-        // The oldest original links all its copies, so it keeps a number even if it was destroyed.
-        LongStream.Builder oldestOriginals = LongStream.builder();
+
         for (StoredObject object : token.objects().values()) {
             Attributes attributes = objects.attributes(object);
             if (object.material().isPresent() && BackedUpObjects.isStateful(attributes)) {
                 omitted.add(object.handle());
             }
-            KeyCopies.originals(attributes).stream().findFirst().ifPresent(it -> oldestOriginals.add(it.value()));
+
             examined.accept(1);
         }
         IntConsumer numbered = counter(Step.NUMBERING, token.objects().size() - omitted.size(), progress);
-        HandleNumbers numbers = new HandleNumbers(
-                TokenPart.of(token, omitted)
-                        .peek(part -> numbered.accept(part.objects().size())),
-                oldestOriginals.build());
+        HandleNumbers numbers = new HandleNumbers(TokenPart.of(token, omitted)
+                .peek(part -> numbered.accept(part.objects().size())));
         TokenManifest manifest = manifest(token, omitted.size(), numbers.count());
         BackupEnvelope.Writer writer = new BackupEnvelope.Writer(out, key.header(), key.key());
         writer.write(manifest.encode());
@@ -161,8 +156,7 @@ public record TokenBackups(
         while (parts.hasNext()) {
             TokenPart part = parts.next();
             writer.write(RestoreRecords.encode(
-                    part.renumbered(handle -> numbers.of(handle).orElseThrow())
-                            .withObjects(it -> objects.toBackup(it, numbers::of))));
+                    part.renumbered(handle -> numbers.of(handle).orElseThrow()).withObjects(objects::toBackup)));
             written.accept(part.objects().size());
         }
         writer.finish();

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.console;
 import io.craton.hsm.ops.console.approval.ApprovalPages;
 import io.craton.hsm.ops.console.key.AdoptionPages;
 import io.craton.hsm.ops.console.key.AttestationPages;
+import io.craton.hsm.ops.console.key.DeletedKeyPages;
 import io.craton.hsm.ops.console.key.InventoryPages;
 import io.craton.hsm.ops.console.key.KeyForms;
 import io.craton.hsm.ops.console.key.KeyPages;
@@ -37,6 +38,7 @@ public final class Areas {
         new KeyPages(api, writer).addTo(routes);
         new InventoryPages(api, writer).addTo(routes);
         new KeyForms(api, writer).addTo(routes);
+        new DeletedKeyPages(api, writer).addTo(routes);
         new TransferPages(api, writer).addTo(routes);
         new AdoptionPages(api, writer).addTo(routes);
         new TokenPages(api, writer).addTo(routes);

@@ -43,6 +43,7 @@ record TokenPages(RouteCaller api, PageWriter writer) implements Area {
 
         routes.change(change("stateful-signing", TokenApi.SET_STATEFUL_SIGNING, ""));
         routes.change(change("policy", TokenApi.SET_POLICY, "").withRequest(TokenPages::policy));
+        routes.change(change("retention", TokenApi.SET_RETENTION, ""));
         routes.change(change("pin-policy", TokenApi.SET_PIN_POLICY, ""));
         routes.change(change("unlock", TokenApi.UNLOCK_PIN, "PIN unlocked."));
         routes.change(Change.of("/slots/{slot}/blank", TokenApi.DESTROY, "/slots", "Token deleted."));

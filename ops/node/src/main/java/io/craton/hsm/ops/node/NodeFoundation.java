@@ -42,6 +42,11 @@ public record NodeFoundation(
         RaftNode raft)
         implements AutoCloseable {
 
+    /** Whether what is deleted is gone at once. Approved mode must zeroise keys, and development mode keeps nothing. */
+    public boolean erasesAtOnce() {
+        return mode.isDevelopment() || crypto.isInApprovedMode();
+    }
+
     /** Must precede the first use of secret memory or random bytes. Idempotent. */
     static void prepare(NodeConfiguration configuration) throws NodeStartException {
         NodeMembership.requireNotRemoved(

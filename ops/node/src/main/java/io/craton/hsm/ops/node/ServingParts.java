@@ -35,6 +35,7 @@ import io.craton.hsm.ops.approvals.MemberRuns;
 import io.craton.hsm.ops.attest.AgreedAttestation;
 import io.craton.hsm.ops.config.Hosts;
 import io.craton.hsm.ops.config.NodeConfiguration;
+import io.craton.hsm.ops.conversion.KeyConversion;
 import io.craton.hsm.ops.keyring.FormerKeyRemoval;
 import io.craton.hsm.ops.keyring.KeyProtectionService;
 import io.craton.hsm.ops.keyring.KeyReplacement;
@@ -160,7 +161,9 @@ final class ServingParts implements AutoCloseable {
                     configuration.gateway().minority(),
                     InstantSource.system(),
                     feature -> feature.isIn(level.get()),
-                    foundation.devices()));
+                    foundation.devices(),
+                    new KeyConversion(),
+                    foundation.erasesAtOnce()));
             TimeOfDay.CLOCK.follow(node.time());
             foundation.devices().connect(system, node::surveyDevice);
             ClusterAdmin admin = started.add(node.startAdmin(system, consensus, facts, TimeOfDay.CLOCK));

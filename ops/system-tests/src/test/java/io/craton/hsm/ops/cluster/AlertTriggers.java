@@ -2,6 +2,7 @@ package io.craton.hsm.ops.cluster;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.core.Shell;
 import io.craton.hsm.core.SoftHsm;
@@ -120,6 +121,7 @@ public final class AlertTriggers {
             case KEY_SCHEDULE_OVERDUE -> new Caused(cluster.token(), scheduleStagedRotation());
             case KEY_CERTIFICATE_EXPIRING -> new Caused(cluster.token(), certifyForTenDays());
             case CALLS_REJECTED -> new Caused("", sendWrongPins(3));
+            case PREVIOUS_VERSION_IN_USE -> new Caused(cluster.token(), signWithPreviousVersion());
             case KEY_USAGE_LIMIT -> new Caused(cluster.token(), useUpKey());
             case CREDENTIAL_EXPIRING -> new Caused("short-lived", createApiTokenForOneDay());
             case NODE_LAGGING, NODE_UNHEALTHY -> new Caused(victim, slowDownDiskUnderLoad());
@@ -192,6 +194,15 @@ public final class AlertTriggers {
         admin.done("key generate --type ec --label used-up" + login);
         admin.done("key limit set used-up --operation sign --total 10 --used 9 --yes" + login);
         return () -> admin.done("key destroy used-up --yes" + login);
+    }
+
+    private Repair signWithPreviousVersion() {
+        String login = " --slot " + cluster.slot() + " --pin-file " + cluster.pinFile();
+        admin.doneWhenAvailable("key generate --type ec --label rotated" + login);
+        admin.doneWhenAvailable("key rotate rotated --yes" + login);
+        await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
+        admin.doneWhenAvailable("key csr rotated.v1 --subject CN=rotated" + login);
+        return () -> admin.doneWhenAvailable("key destroy rotated --all-versions --yes" + login);
     }
 
     private Repair sealVictim() throws IOException {

@@ -16,6 +16,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.KeyType;
@@ -143,8 +144,8 @@ class OwnerContractTest {
                     () -> operator.generate(name, KeySpec.named("aes"), KeyProperties.DEFAULT),
                     () -> operator.importKey(name, value, KeyProperties.DEFAULT),
                     () -> operator.rename(other, name),
-                    () -> operator.rotation().rotate(planted(), DAY, Staging.NEVER),
-                    () -> operator.rotation().addVersion(planted(), value, DAY, Staging.NEVER),
+                    () -> operator.rotation().rotate(planted(), Overlap.of(DAY), Staging.NEVER),
+                    () -> operator.rotation().addVersion(planted(), value, Overlap.of(DAY), Staging.NEVER),
                     () -> operator.change(
                             KeyTarget.of(planted()),
                             new KeyChange.SetSchedule(DAY.toMillis(), DAY.toMillis(), false, DAY.toMillis())));
@@ -265,10 +266,14 @@ class OwnerContractTest {
 
         assertThat(new ObjectCreator(operator.token()).unusable(planted().current(), Attributes.NONE))
                 .hasValueSatisfying(it -> assertThat(it).contains("the application \"shop\" has created"));
-        assertThat(operator.rotation().rotate(planted(), DAY, Staging.NEVER).origin())
+        assertThat(operator.rotation()
+                        .rotate(planted(), Overlap.of(DAY), Staging.NEVER)
+                        .origin())
                 .isEqualTo("application shop");
         assertThat(operator.find(KeySelector.name(name + "2")).origin()).isEqualTo("imported");
-        assertThat(shop.rotation().rotate(generated, DAY, Staging.NEVER).origin())
+        assertThat(shop.rotation()
+                        .rotate(generated, Overlap.of(DAY), Staging.NEVER)
+                        .origin())
                 .isEqualTo(Key.GENERATED);
     }
 

@@ -8,6 +8,7 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.keys.KeyService;
@@ -94,7 +95,7 @@ class RotationContractTest {
                 .collect(Collectors.toMap(
                         it -> it, it -> it.encrypt(name, MESSAGE, NONE).value()));
 
-        fixture.loggedInOperator().rotation().undo(key(), Duration.ZERO);
+        fixture.loggedInOperator().rotation().undo(key(), Overlap.of(Duration.ZERO));
 
         assertThat(vault.encrypt(name, MESSAGE, NONE).value()).startsWith("vault:v1:");
         ciphertexts.forEach((client, it) -> assertThat(Base64.getDecoder()
@@ -164,7 +165,7 @@ class RotationContractTest {
             case OPERATOR ->
                 fixture.loggedInOperator()
                                 .rotation()
-                                .rotate(key, Duration.ofDays(1), Staging.IF_NEEDED)
+                                .rotate(key, Overlap.of(Duration.ofDays(1)), Staging.IF_NEEDED)
                                 .versions()
                                 .size()
                         > key.versions().size();

@@ -63,6 +63,10 @@ final class KeyHistory {
     private record Ciphertext(Interface through, KeyClient.Output output) {}
 
     private final List<Clients> callers;
+
+    /** Places and lifts all restrictions, because no application lifts those of another. */
+    private final Clients keeper;
+
     private final ExecutorService threads;
     private final Random random;
     private final Map<Integer, Ciphertext> ciphertexts = new ConcurrentSkipListMap<>();
@@ -73,8 +77,9 @@ final class KeyHistory {
     private int numbers;
 
     /** @param acknowledged receives the kinds of calls that were acknowledged */
-    KeyHistory(long seed, List<Clients> callers, ExecutorService threads, Set<String> acknowledged) {
+    KeyHistory(long seed, List<Clients> callers, Clients keeper, ExecutorService threads, Set<String> acknowledged) {
         this.callers = callers;
+        this.keeper = keeper;
         this.threads = threads;
         this.acknowledged = acknowledged;
         this.random = new Random(new SplittableRandom(seed).nextLong());
@@ -290,7 +295,14 @@ final class KeyHistory {
 
     private Answer answer(Clients caller, String key, Call call) {
         try {
-            send(caller, key, call);
+            if (call.step instanceof Step.Place || call.step instanceof Step.Lift) {
+                synchronized (keeper) {
+                    send(keeper, key, call);
+                }
+            } else {
+                send(caller, key, call);
+            }
+
             log.add(call.through + " " + call.step);
             acknowledged.add(call.step.getClass().getSimpleName());
             return new Answer(call.step, true);

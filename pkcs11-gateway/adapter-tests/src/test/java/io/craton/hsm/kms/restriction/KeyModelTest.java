@@ -35,6 +35,7 @@ class KeyModelTest {
     private final KmsFixture fixture = new KmsFixture();
     private final List<Clients> callers =
             Stream.of("ann", "bob", "eve").map(it -> Clients.of(fixture, it)).toList();
+    private final Clients keeper = Clients.of(fixture, "kim");
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
     @AfterEach
@@ -52,7 +53,7 @@ class KeyModelTest {
 
         // Races decide whether a rare step succeeds, so the histories continue until each step has.
         for (int i = 0; i < HISTORIES + (acknowledged.containsAll(steps) ? 0 : MAX_EXTRA_HISTORIES); i++) {
-            new KeyHistory(FIRST_SEED + i, callers, threads, acknowledged).run(ROUNDS);
+            new KeyHistory(FIRST_SEED + i, callers, keeper, threads, acknowledged).run(ROUNDS);
         }
 
         assertThat(acknowledged).containsExactlyInAnyOrderElementsOf(steps);
@@ -64,7 +65,7 @@ class KeyModelTest {
         for (Restriction staying : KeyHistory.RESTRICTIONS) {
             for (Restriction lifted : KeyHistory.RESTRICTIONS) {
                 if (lifted != staying && lifted.life == Restriction.Life.LIFTABLE) {
-                    new KeyHistory(seed++, callers, threads, new HashSet<>()).runPair(staying, lifted);
+                    new KeyHistory(seed++, callers, keeper, threads, new HashSet<>()).runPair(staying, lifted);
                 }
             }
         }

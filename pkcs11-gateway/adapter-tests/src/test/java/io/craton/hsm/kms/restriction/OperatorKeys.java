@@ -10,6 +10,7 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -135,7 +136,7 @@ final class OperatorKeys implements KeyClient {
 
     @Override
     public void rotate(String name) {
-        on(name, CURRENT, (keys, key) -> keys.rotation().rotate(key, Duration.ofDays(7), Staging.NEVER));
+        on(name, CURRENT, (keys, key) -> keys.rotation().rotate(key, Overlap.of(Duration.ofDays(7)), Staging.NEVER));
     }
 
     @Override

@@ -38,12 +38,20 @@ final class Refusals {
 
     /** Reasons for which KMIP is more precise than their fault. */
     private static final Map<Reason, ResultReason> BY_REASON = Map.of(
-            KeyRule.KEY_PRE_ACTIVE, ResultReason.WRONG_KEY_LIFECYCLE_STATE,
-            KeyRule.KEY_DEACTIVATED, ResultReason.WRONG_KEY_LIFECYCLE_STATE,
-            KeyRule.KEY_COMPROMISED, ResultReason.WRONG_KEY_LIFECYCLE_STATE,
-            KeyRule.KEY_OUTSIDE_PERIOD, ResultReason.WRONG_KEY_LIFECYCLE_STATE,
-            KeyRule.BELOW_MINIMUM_VERSION, ResultReason.WRONG_KEY_LIFECYCLE_STATE,
-            KeyRule.OPERATION_NOT_PERMITTED, ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK);
+            KeyRule.KEY_PRE_ACTIVE,
+            ResultReason.WRONG_KEY_LIFECYCLE_STATE,
+            KeyRule.KEY_DEACTIVATED,
+            ResultReason.WRONG_KEY_LIFECYCLE_STATE,
+            KeyRule.KEY_COMPROMISED,
+            ResultReason.WRONG_KEY_LIFECYCLE_STATE,
+            KeyRule.KEY_AWAITS_DELETION,
+            ResultReason.WRONG_KEY_LIFECYCLE_STATE,
+            KeyRule.KEY_OUTSIDE_PERIOD,
+            ResultReason.WRONG_KEY_LIFECYCLE_STATE,
+            KeyRule.BELOW_MINIMUM_VERSION,
+            ResultReason.WRONG_KEY_LIFECYCLE_STATE,
+            KeyRule.OPERATION_NOT_PERMITTED,
+            ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK);
 
     private Refusals() {}
 

@@ -15,6 +15,7 @@ import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
@@ -261,7 +262,7 @@ class ManagementTest {
                                 Attributes.NONE))
                 .isInstanceOf(Refusal.class);
         assertThat(rotator.rotation()
-                        .rotate(stored(), Duration.ZERO, Staging.NEVER)
+                        .rotate(stored(), Overlap.of(Duration.ZERO), Staging.NEVER)
                         .versions())
                 .hasSize(2);
     }
@@ -456,7 +457,7 @@ class ManagementTest {
                         KmipObject.linkTo(LinkType.REPLACED_OBJECT_LINK, first.text()));
         client.call(Operation.ACTIVATE, second);
 
-        keys.rotation().rotate(stored(), Duration.ZERO, Staging.NEVER);
+        keys.rotation().rotate(stored(), Overlap.of(Duration.ZERO), Staging.NEVER);
 
         List<Ttlv> newest = located(client, name(name));
         assertThat(newest).hasSize(1);

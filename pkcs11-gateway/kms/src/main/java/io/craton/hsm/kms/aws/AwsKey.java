@@ -83,7 +83,8 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
     Optional<AwsKey> inVersion(int number) {
         return key.version(number)
                 .filter(it -> it.stage() != Key.Stage.STAGED)
-                .map(_ -> new AwsKey(id, key, spec, usages, number));
+                .map(it -> new AwsKey(
+                        id, key, AwsKeySpec.of(it.main().attributes()).orElse(spec), usages, number));
     }
 
     Key.Version chosen() {
@@ -108,7 +109,7 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
     }
 
     Origin origin() {
-        return key.main().isGenerated() ? Origin.AWS_KMS : Origin.EXTERNAL;
+        return chosen().main().isGenerated() ? Origin.AWS_KMS : Origin.EXTERNAL;
     }
 
     /** AWS has no state for a key that only decrypts. "Disabled" is kept for what EnableKey or its like can undo. */

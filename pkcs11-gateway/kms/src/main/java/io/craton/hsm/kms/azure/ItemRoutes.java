@@ -7,8 +7,10 @@ import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.kms.KmsRequest;
 import io.craton.hsm.kms.KmsResponse;
 import java.util.List;
@@ -30,8 +32,13 @@ final class ItemRoutes {
 
     static Page list(AzureCall call, boolean isDeleted) {
         KmsRequest.reserveResult(KmsRequest.PAGE_BYTES);
+        KeyGroup group = switch (call.kind()) {
+            case KEY -> KeyGroup.KEYS;
+            case SECRET -> KeyGroup.of(ObjectClass.DATA, ObjectClass.CERTIFICATE);
+            case CERTIFICATE, CERTIFICATE_FILE -> KeyGroup.of(ObjectClass.CERTIFICATE);
+        };
         KeyPage page =
-                call.keys().page("", new ObjectHandle(number(call, CURSOR, FoundObjects.START.value())), size(call));
+                call.keys().page(group, new ObjectHandle(number(call, CURSOR, FoundObjects.START.value())), size(call));
         List<Item> items = page.keys().stream()
                 .filter(key -> key.isSoftDeleted() == isDeleted && !key.name().isEmpty())
                 .flatMap(key -> listed(holding(call, key), key).stream())

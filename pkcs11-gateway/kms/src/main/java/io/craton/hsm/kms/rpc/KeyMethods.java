@@ -10,6 +10,7 @@ import io.craton.hsm.core.key.KeyExpectation;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Precondition;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
@@ -131,7 +132,7 @@ final class KeyMethods {
                 VersionOptions.NEXT.after(request.getCurrentVersion()).staging(Staging.IF_NEEDED);
         VersionOptions options = request.hasOverlapSeconds()
                 ? next.overlap(Duration.ofSeconds(request.getOverlapSeconds()))
-                : next.defaultOverlap(Key.DEFAULT_OVERLAP);
+                : next.defaultOverlap(Overlap.DEFAULT.period());
         return KeyMessages.of(
                 call.keys(),
                 call.change(

@@ -9,8 +9,12 @@ import io.craton.hsm.core.aws.AwsKeySpec;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
+import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.mechanism.NamedCurve;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
@@ -93,7 +97,7 @@ class AwsCryptographyTest {
     void reEncryptsWhatThePublicKeyOfAnEarlierVersionHasEncrypted() throws GeneralSecurityException {
         String rsa = client.create("RSA_2048", "ENCRYPT_DECRYPT");
         byte[] blob = oaep(client.on(rsa, "GetPublicKey"), DATA);
-        fixture.loggedInOperator().rotation().rotate(client.stored(rsa), Duration.ZERO, Staging.NEVER);
+        fixture.loggedInOperator().rotation().rotate(client.stored(rsa), Overlap.of(Duration.ZERO), Staging.NEVER);
         String encrypt = "'KeyId':'%s','Plaintext':'%s','EncryptionAlgorithm':'RSAES_OAEP_SHA_1'";
 
         Reply moved = client.call(
@@ -167,7 +171,7 @@ class AwsCryptographyTest {
                             key,
                             Sha256.newDigest().digest(DATA))
                     .bytes("Signature"));
-            fixture.loggedInOperator().rotation().rotate(client.stored(key), Duration.ZERO, Staging.NEVER);
+            fixture.loggedInOperator().rotation().rotate(client.stored(key), Overlap.of(Duration.ZERO), Staging.NEVER);
         }
 
         client.verify(key, "ECDSA_SHA_256", signatures.get(0)).fails("KMSInvalidSignature");
@@ -177,12 +181,27 @@ class AwsCryptographyTest {
     }
 
     @Test
+    void describesTheVersionThatAnArnNames() {
+        Key key = fixture.keys().generate("grown", AwsKeySpec.ECC_NIST_P256.spec, KeyProperties.DEFAULT);
+        String arn = client.on("grown", "GetPublicKey").text("KeyId");
+        Attributes size = Attributes.builder()
+                .put(AttributeType.EC_PARAMS, NamedCurve.P_384.ecParams())
+                .build();
+
+        fixture.keys().rotation().rotate(KeyTarget.of(key), VersionOptions.NEXT.with(List.of(), size));
+
+        assertThat(client.on(arn, "GetPublicKey").text("KeySpec")).isEqualTo("ECC_NIST_P256");
+        assertThat(client.on(arn + ".v2", "GetPublicKey").text("KeySpec")).isEqualTo("ECC_NIST_P384");
+        client.sign(arn, "ECDSA_SHA_256").ok();
+    }
+
+    @Test
     void keepsThePublicKeyBehindAnArnWhenAnotherInterfaceRotatesItsKey() {
         Key key = fixture.keys().generate("web", AwsKeySpec.ECC_NIST_P256.spec, KeyProperties.DEFAULT);
         Reply first = client.on("web", "GetPublicKey");
         String arn = first.text("KeyId");
 
-        fixture.keys().rotation().rotate(key, Duration.ofDays(1), Staging.REFUSE);
+        fixture.keys().rotation().rotate(key, Overlap.of(Duration.ofDays(1)), Staging.REFUSE);
         Reply second = client.on("alias/web", "GetPublicKey");
         Key other = fixture.keys().generate("other", AwsKeySpec.ECC_NIST_P256.spec, KeyProperties.DEFAULT);
         Template label = Template.of(

@@ -8,6 +8,7 @@ import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.mechanism.Operation;
@@ -325,7 +326,7 @@ class AzureIssuanceTest {
             assertThat(stored().versions()).hasSize(1);
         }
 
-        fixture.keys().rotation().rotate(stored(), Duration.ZERO, Staging.ALWAYS);
+        fixture.keys().rotation().rotate(stored(), Overlap.of(Duration.ZERO), Staging.ALWAYS);
         create(SELF).isError(409, "staged");
         client.send("DELETE " + PENDING).id();
         assertThat(stored().inStage(Key.Stage.STAGED)).isPresent();

@@ -64,6 +64,7 @@ final class TokenAdminService implements TokenManager {
                         it.userPin(),
                         it.soPin(),
                         it.limits(),
+                        it.previousVersions(),
                         it.isUnattended(),
                         it.applicationPins()));
     }

@@ -53,7 +53,6 @@ import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.time.ClusterTime;
-import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.seal.ClusterKey;
@@ -245,7 +244,7 @@ public final class Edge implements AutoCloseable {
                 memory.requests(),
                 slots,
                 isOperational);
-        KeyUseCollector keyUses = new KeyUseCollector(incarnation, client::report, timer(system), TimeOfDay.CLOCK);
+        KeyUseCollector keyUses = new KeyUseCollector(incarnation, client::report, timer(system), time);
         return new Edge(
                 client,
                 residencies,

@@ -99,6 +99,7 @@ public sealed interface TokenReply extends ClusterMessage {
             Attributes attributes,
             VersionConstraints constraints,
             boolean isDeletionProtected,
+            ObjectHandle limitHolder,
             Optional<SealedMaterial> material,
             List<ObjectHandle> holders,
             Optional<Role> login,
@@ -107,7 +108,7 @@ public sealed interface TokenReply extends ClusterMessage {
             List<Revocation> missed)
             implements TokenReply {}
 
-    /** The recorded state of a key at {@code stamp}, and whether it has usage limits, with a lease. */
+    /** The state of a key that a session has copied, at {@code stamp}, and whether it has usage limits, with a lease. */
     record LeasedKeyState(
             ObjectHandle key, KeyValidity validity, boolean isLimited, long term, long stamp, List<Revocation> missed)
             implements TokenReply {}

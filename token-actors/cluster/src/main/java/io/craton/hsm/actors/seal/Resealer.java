@@ -81,7 +81,7 @@ public final class Resealer {
         Optional<ObjectHandle> reached = Optional.empty();
         long bytes = 0;
         Iterator<StoredObject> rest =
-                state.objects().after(after).map(Map.Entry::getValue).iterator();
+                state.stored().after(after).map(Map.Entry::getValue).iterator();
         while (bytes < MAX_BYTES && former.size() < TokenLimits.MAX_OBJECTS_AT_ONCE && rest.hasNext()) {
             StoredObject object = rest.next();
             reached = Optional.of(object.handle());

@@ -7,28 +7,21 @@ import io.craton.hsm.actors.shard.Busy;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.limit.BlockRequest;
-import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.limit.UseBlock;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.time.ClusterTime;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.LimitDecisions;
-import io.craton.hsm.core.token.Result;
-import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,7 +74,8 @@ final class LimitHandler {
             case TokenMessage.ReadLimits it ->
                 recalls.await(
                         state,
-                        recalls.recall(state, it.key(), List.of(LimitedOperation.values())),
+                        recalls.recall(
+                                state, state.lifecycles().limitHolderOf(it.key()), List.of(LimitedOperation.values())),
                         _ -> leader.whileLeading(now -> it.replyTo().tell(status(now, it.key()))));
         }
     }
@@ -108,13 +102,13 @@ final class LimitHandler {
     }
 
     private boolean hasDailyLimit(TokenState state, ObjectHandle key) {
-        return decisions.key(state, key).limits().limits().stream().anyMatch(Limit::isDaily);
+        return decisions.applyingTo(state, key).limits().limits().stream().anyMatch(Limit::isDaily);
     }
 
     private TokenReply status(TokenState state, ObjectHandle key) {
         return state.object(key).isEmpty()
                 ? new TokenReply.Refusal(Fault.OBJECT_HANDLE_INVALID)
-                : new TokenReply.Limits(decisions.key(state, key).status((int) (time.millis() / DAY_MILLIS)));
+                : new TokenReply.Limits(decisions.applyingTo(state, key).status((int) (time.millis() / DAY_MILLIS)));
     }
 
     /** A node is refused only when no other node that answers has a block, so the last use is never stranded. */
@@ -131,6 +125,8 @@ final class LimitHandler {
             it.replyTo()
                     .tell(new TokenReply.UsesReserved(
                             block.get().size(), Math.clamp(validMillis, 0, DAY_MILLIS), Optional.empty()));
+        } else if (!state.lifecycles().limitHolderOf(request.key()).equals(request.key())) {
+            it.replyTo().tell(nothing(Optional.empty()));
         } else if (!state.lifecycles().limits().keys().containsKey(request.key())) {
             it.replyTo().tell(nothing(Optional.of(Fault.KEY_HANDLE_INVALID)));
         } else if (request.wanted() == 0 || key.left(request.operation(), today()) >= request.least()) {
@@ -146,41 +142,9 @@ final class LimitHandler {
         return new TokenReply.UsesReserved(0, 0, refusal);
     }
 
-    /**
-     * Moves the limits from the attributes of the objects that a decision creates or changes to the ledger, so that both
-     * are committed in one write, and the limits are stored in one place.
-     */
+    /** See {@link LimitDecisions#completed}. */
     Decision<TokenEvent> withLimitsMoved(TokenState state, Decision<TokenEvent> decision) {
-        if (!(decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result result))) {
-            return decision;
-        }
-        List<Key.Part> limited = new ArrayList<>();
-        UnaryOperator<StoredObject> moved = object -> vault.attributes(object, state)
-                .filter(attributes -> attributes.has(AttributeType.VENDOR_USAGE_LIMITS))
-                .map(attributes -> {
-                    limited.add(new Key.Part(object.handle(), attributes));
-                    return vault.withAttributes(object, KeyLimits.NONE.applyTo(attributes), state);
-                })
-                .orElse(object);
-        List<TokenEvent> stored = events.stream()
-                .map(event -> switch (event) {
-                    case TokenEvent.ObjectsCreated it ->
-                        new TokenEvent.ObjectsCreated(
-                                it.cause(), it.objects().stream().map(moved).toList(), it.by());
-                    case TokenEvent.ObjectChanged it ->
-                        new TokenEvent.ObjectChanged(it.cause(), moved.apply(it.object()));
-                    case TokenEvent.AttributesChanged it ->
-                        new TokenEvent.AttributesChanged(
-                                it.objects().stream().map(moved).toList());
-                    case TokenEvent.KeyRotated it ->
-                        new TokenEvent.KeyRotated(
-                                it.objects().stream().map(moved).toList(), it.versions(), it.creator());
-                    case TokenEvent other -> other;
-                })
-                .toList();
-        return limited.isEmpty()
-                ? decision
-                : decisions.withLimits(state, new Decision.Accepted<>(stored, result), limited);
+        return decisions.completed(vault.keys(state), decision);
     }
 
     private int today() {

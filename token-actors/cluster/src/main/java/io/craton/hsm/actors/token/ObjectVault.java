@@ -10,6 +10,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.SearchDigests;
 import io.craton.hsm.core.repeat.ClientChange;
 import io.craton.hsm.core.secret.SealedMaterial;
@@ -185,6 +186,11 @@ final class ObjectVault implements AutoCloseable {
         }
 
         @Override
+        public Optional<Octets> fingerprint(StoredObject object) {
+            return read(object).flatMap(it -> fingerprintOf(object, it));
+        }
+
+        @Override
         public StoredObject indexed(StoredObject object) {
             return read(object).map(it -> completed(object, it)).orElse(object);
         }
@@ -199,8 +205,20 @@ final class ObjectVault implements AutoCloseable {
     private StoredObject completed(StoredObject object, Attributes attributes) {
         return object.withTerms(SearchDigests.of(
                         attributes,
+                        fingerprintOf(object, attributes),
                         object.isPrivate() ? Objects.requireNonNull(dataKey)::blind : LongUnaryOperator.identity()))
                 .withOutline(attributes, it -> kept(object, it));
+    }
+
+    private Optional<Octets> fingerprintOf(StoredObject object, Attributes attributes) {
+        return object.material()
+                .filter(_ -> attributes.objectClass().equals(Optional.of(ObjectClass.SECRET_KEY)))
+                .flatMap(it -> KeyMaterial.unseal(it, keeper(object.isPrivate()), context(object.uid(), Part.MATERIAL)))
+                .flatMap(material -> {
+                    try (material) {
+                        return material.fingerprint();
+                    }
+                });
     }
 
     private Octets kept(StoredObject object, Attributes attributes) {

@@ -3,6 +3,7 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.view.ApplicationView;
+import io.craton.hsm.actors.view.PreviousVersionUse;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
@@ -21,10 +22,12 @@ import io.craton.hsm.core.object.ObjectName;
 import io.craton.hsm.core.token.ApplicationState;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenState.Identity;
 import io.craton.hsm.core.token.UnattendedState;
+import io.craton.hsm.core.usage.UsageReport;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +47,7 @@ final class TokenAdministration {
     private final TokenReader reader;
     private final PinBackOff backOff;
     private final int maxFailedLogins;
+    private final RecentLateUses lateUses = new RecentLateUses();
 
     TokenAdministration(
             TokenLeader leader, ObjectVault vault, TokenReader reader, PinBackOff backOff, int maxFailedLogins) {
@@ -68,6 +72,12 @@ final class TokenAdministration {
         };
     }
 
+    void written(TokenEvent event, TokenState now) {
+        if (event instanceof TokenEvent.UsesReported(UsageReport report)) {
+            lateUses.add(vault.keys(now), report);
+        }
+    }
+
     /** See {@link UsageReader#busiest}. */
     Function<TokenState, Optional<TokenReply>> busiest(TokenMessage.ReadBusiest it) {
         UsageReader usage = new UsageReader(vault);
@@ -87,6 +97,13 @@ final class TokenAdministration {
                 status(state, Role.USER),
                 status(state, Role.SECURITY_OFFICER),
                 LimitWarnings.of(state.lifecycles().limits(), key -> name(state, key)),
+                lateUses.at(vault.keys(state), reader.clock().millis()).stream()
+                        .map(it -> new PreviousVersionUse(
+                                name(state, it.version()),
+                                it.last().user().name(),
+                                it.end().atMillis(),
+                                it.end().isPostponable()))
+                        .toList(),
                 state.unattended().isPresent(),
                 state.unattended().stream()
                         .flatMap(it -> it.pins().entrySet().stream())

@@ -8,6 +8,7 @@ import io.craton.hsm.actors.protocol.EdgeMessage;
 import io.craton.hsm.actors.time.RunHistory;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.time.ClusterTime;
+import io.craton.hsm.core.token.TokenConversion;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param mayUse whether this node knows that the cluster has a feature's level. Ask it to decide, never to apply or
  *     read what is stored. The next leader may learn the level some seconds later.
  * @param isOperational see {@link io.craton.hsm.core.hsm.HsmService#isOperational}
+ * @param erasesAtOnce whether nothing is kept for an undeletion, whatever the policy of a token says
  */
 public record TokenEnvironment(
         Consensus consensus,
@@ -45,4 +47,6 @@ public record TokenEnvironment(
         ClusterTime time,
         RunHistory runs,
         Predicate<Feature> mayUse,
-        BooleanSupplier isOperational) {}
+        BooleanSupplier isOperational,
+        TokenConversion conversion,
+        boolean erasesAtOnce) {}

@@ -21,9 +21,9 @@ import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.leader.ReadSet;
 import io.craton.hsm.core.leader.Revocations;
-import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.token.ContextLogins;
 import io.craton.hsm.core.token.Decision;
@@ -66,8 +66,10 @@ final class TokenReader {
     private final ObjectVault vault;
     private final Revocations revocations;
     private final Supplier<KeyClock> clock;
+    private final boolean erasesAtOnce;
 
-    TokenReader(long term, ObjectVault vault, Revocations revocations, Supplier<KeyClock> clock) {
+    TokenReader(long term, ObjectVault vault, Revocations revocations, Supplier<KeyClock> clock, boolean erasesAtOnce) {
+        this.erasesAtOnce = erasesAtOnce;
         this.term = term;
         this.vault = vault;
         this.revocations = revocations;
@@ -82,7 +84,7 @@ final class TokenReader {
         return viewOf(state, Optional.empty());
     }
 
-    private static TokenView viewOf(TokenState state, Optional<OwnerId> owner) {
+    private TokenView viewOf(TokenState state, Optional<OwnerId> owner) {
         Optional<Identity> identity = state.identity();
         return new TokenView(
                 state.slot(),
@@ -99,7 +101,10 @@ final class TokenReader {
                 TokenLimits.MAX_PIN_BYTES,
                 state.stamp(),
                 state.device(),
-                state.policy());
+                erasesAtOnce
+                        ? new TokenPolicy(
+                                state.policy().keyPolicy(), state.policy().exemptions(), 0)
+                        : state.policy());
     }
 
     /** The object's attributes, if there is one and the application may see it. */
@@ -313,8 +318,8 @@ final class TokenReader {
         revocations.granted(it.node(), it.heldStamp(), state.stamp());
         return new TokenReply.LeasedKeyState(
                 it.key(),
-                state.lifecycles().states().of(it.key()).validity(),
-                !state.lifecycles().limits().key(it.key()).limits().isEmpty(),
+                vault.keys(state).validityOfSource(it.key()),
+                !state.lifecycles().limitsOf(it.key()).limits().isEmpty(),
                 term,
                 state.stamp(),
                 revocations.missedAt(it.heldStamp()));
@@ -375,17 +380,19 @@ final class TokenReader {
         if (object.isEmpty()) {
             return new TokenReply.Refusal(Fault.OBJECT_HANDLE_INVALID);
         }
-        Attributes attributes = withLimits(object.get(), state);
-        Constraints constraints = state.lifecycles().states().of(handle).constraints();
+        TokenKeys keys = vault.keys(state);
+        Attributes attributes = keys.effective(
+                new Key.Part(handle, vault.attributes(object.get(), state).orElseThrow()));
         return new TokenReply.LeasedObject(
                 handle,
                 heldStamp.isPresent(),
                 object.get().uid(),
-                state.lifecycles().states().overlay(handle, attributes),
-                constraints.ofVersion(),
-                constraints.protectFromDeletion(),
+                attributes,
+                keys.constraintsOf(handle),
+                state.lifecycles().states().of(handle).constraints().protectFromDeletion(),
+                state.lifecycles().limitHolderOf(handle),
                 withMaterial.test(attributes) ? vault.materialForLease(object.get(), state) : Optional.empty(),
-                vault.keys(state).holdersOf(handle),
+                keys.holdersOf(handle),
                 state.login(application),
                 term,
                 state.stamp(),
@@ -417,12 +424,6 @@ final class TokenReader {
                                 it.cause(), it.session(), vault.withAttributes(object.get(), next, state)),
                         vault.keys(state).reader());
         };
-    }
-
-    private Attributes withLimits(StoredObject object, TokenState state) {
-        return state.lifecycles()
-                .limits()
-                .shown(object.handle(), vault.attributes(object, state).orElseThrow());
     }
 
     private static boolean visible(StoredObject object, boolean asUser) {

@@ -16,6 +16,7 @@ import io.craton.hsm.core.leader.RevokedAccess;
 import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.leader.WrittenObjects;
 import io.craton.hsm.core.token.Decision;
+import io.craton.hsm.core.token.DeletionDecisions;
 import io.craton.hsm.core.token.DeviceDecisions;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.KeyDecision;
@@ -49,6 +50,8 @@ final class TokenRequests implements AutoCloseable {
     private final LoginSecretKeeper loginSecret;
     private final TokenResealing resealing;
     private final SessionNumbering numbering;
+    private final KeyUpkeep upkeep;
+    private final TokenAdministration administration;
 
     /** The parts that the actor shares with the handlers of its requests. */
     record Parts(
@@ -77,13 +80,15 @@ final class TokenRequests implements AutoCloseable {
                 environment.pinIterations(),
                 vault,
                 new PinHost(environment, leader, parts.mailbox(), vault, parts.searches()));
-        this.reader = new TokenReader(tenure.term(), vault, revocations, () -> KeyClock.of(environment.time(), epoch));
-        this.reads = new ReadHandler(
-                leader,
+        this.reader = new TokenReader(
+                tenure.term(),
+                vault,
                 revocations,
-                reader,
-                new TokenAdministration(leader, vault, reader, pins.backOff(), environment.maxFailedLogins()),
-                parts.searches());
+                () -> KeyClock.of(environment.time(), epoch),
+                environment.erasesAtOnce());
+        this.administration =
+                new TokenAdministration(leader, vault, reader, pins.backOff(), environment.maxFailedLogins());
+        this.reads = new ReadHandler(leader, revocations, reader, administration, parts.searches());
         this.limits = new LimitHandler(environment, slot, group, vault, leader);
         this.resealing = new TokenResealing(
                 environment.clusterKey(),
@@ -91,6 +96,7 @@ final class TokenRequests implements AutoCloseable {
                 (events, then) -> leader.change(
                         now -> new Decision.Accepted<>(events.apply(now), Result.NOTHING),
                         (now, _) -> then.accept(now)));
+        this.upkeep = new KeyUpkeep(environment.conversion(), leader, vault, reader::clock);
         this.orphans = new OrphanDetector(tenure.sinceNanos(), environment.runs());
     }
 
@@ -98,11 +104,20 @@ final class TokenRequests implements AutoCloseable {
     void recovered(TokenState state) {
         loginSecret.begin(state);
         limits.begin(state);
+        convert(state);
+    }
+
+    private void convert(TokenState state) {
+        if (!loginSecret.isWaiting(state)) {
+            upkeep.convert(state);
+        }
     }
 
     /** See {@link TokenLeader.Host#complete}. */
     Decision<TokenEvent> complete(TokenState state, Decision<TokenEvent> decision) {
-        return OutdatedKeys.completed(vault.keys(state), numbering.completed(limits.withLimitsMoved(state, decision)));
+        Decision<TokenEvent> erasing =
+                environment.erasesAtOnce() ? DeletionDecisions.erasingAtOnce(decision) : decision;
+        return OutdatedKeys.completed(vault.keys(state), numbering.completed(limits.withLimitsMoved(state, erasing)));
     }
 
     private long randomNumber() {
@@ -113,11 +128,14 @@ final class TokenRequests implements AutoCloseable {
 
     void written(List<TokenEvent> events, TokenState now) {
         events.forEach(event -> resealing.written(WrittenObjects.of(event)));
+        events.forEach(event -> administration.written(event, now));
         pins.happened(now);
+        convert(now);
     }
 
     void begin(TokenState state, TokenMessage.Question<?> message) {
         if (mustWait(state, message)) {
+            convert(state);
             Busy.tell(message.replyTo());
             return;
         }
@@ -155,6 +173,7 @@ final class TokenRequests implements AutoCloseable {
 
     private boolean mustWait(TokenState state, TokenMessage.Question<?> message) {
         return loginSecret.isWaiting(state)
+                || upkeep.holdsBack(state, message)
                 || switch (message) {
                     case TokenMessage.Change(TokenCommand.Detach _, var _) -> orphans.awaitsArrivals(System.nanoTime());
                     case TokenMessage.ChangeKey it ->
@@ -285,6 +304,7 @@ final class TokenRequests implements AutoCloseable {
                     (_, _) -> {});
         }
         loginSecret.shareAgain(state);
+        upkeep.eraseDue(state);
     }
 
     @Override

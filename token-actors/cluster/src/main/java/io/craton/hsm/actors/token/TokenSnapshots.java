@@ -92,6 +92,7 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState>, AutoCloseable
             case TokenEvent.UsesReported it -> it.report().entries().size();
             case TokenEvent.LimitsChanged(LimitEvent.EpochBegan _) ->
                 state.lifecycles().limits().keys().size();
+            case TokenEvent.DeletionsErased it -> it.deletions().size();
             case TokenEvent.KeyEvent it -> it.revoked().size();
             case TokenEvent.Restoring(var _, RestoreStep.Add(TokenPart part)) ->
                 part.objects().size()
@@ -110,7 +111,8 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState>, AutoCloseable
             case TokenEvent.TokenInitialized _,
                     TokenEvent.TokenBlanked _,
                     TokenEvent.Restoring(var _, RestoreStep.Cancel _) ->
-                !before.objects().isEmpty();
+                !before.stored().isEmpty();
+            case TokenEvent.DeletionsErased it -> it.isUrgent();
             case TokenEvent.UnattendedChanged it -> it.change() instanceof UnattendedChange.Disabled;
             case TokenEvent.Resealed it -> it.isEmpty();
             case TokenEvent _ -> false;

@@ -8,9 +8,13 @@ import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Principal;
+import io.craton.hsm.core.hsm.RequestDescription;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.mechanism.Operation;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Counts every successful request that uses a key. A multi-part operation counts once, when it begins. A change that
@@ -30,7 +34,7 @@ public final class CountingHsm extends ForwardingHsm {
         if (outcome.isDone() && !call.retry().isSet()) {
             count(call, request);
             if (request instanceof HsmRequest.GetAttributes read && isFetch(call, read, outcome)) {
-                count(call, read.session(), read.object());
+                count(call, read.session(), read.object(), false);
             }
         }
         return outcome;
@@ -47,21 +51,23 @@ public final class CountingHsm extends ForwardingHsm {
 
     private void count(Call call, HsmRequest<?> request) {
         if (request instanceof HsmRequest.WithKey it) {
-            count(call, it.session(), it.use().key());
+            Operation operation =
+                    Objects.requireNonNull(RequestDescription.of(request).use()).operation();
+            count(call, it.session(), it.use().key(), !KeyState.DEACTIVATED.permits(operation));
             for (ObjectHandle other : it.use().parameters().otherKeys()) {
-                count(call, it.session(), other);
+                count(call, it.session(), other, false);
             }
             if (it instanceof HsmRequest.WrapKey wrap) {
-                count(call, wrap.session(), wrap.key());
+                count(call, wrap.session(), wrap.key(), false);
             }
         } else if (request instanceof HsmRequest.DigestKey it) {
-            count(call, it.session(), it.key());
+            count(call, it.session(), it.key(), false);
         }
     }
 
-    private void count(Call call, SessionHandle session, ObjectHandle key) {
+    private void count(Call call, SessionHandle session, ObjectHandle key, boolean needsActiveKey) {
         if (!key.equals(OperationSpec.NO_KEY)) {
-            uses.count(session.slot(), key, call.names());
+            uses.count(session.slot(), key, call.names(), needsActiveKey);
         }
     }
 }

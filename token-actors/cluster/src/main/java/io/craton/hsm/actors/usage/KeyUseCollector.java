@@ -39,7 +39,7 @@ public final class KeyUseCollector implements AutoCloseable {
     /** Sends a report. The stage fails if the report may not have been counted. */
     public interface Sender extends BiFunction<SlotId, UsageReport, CompletionStage<?>> {}
 
-    private record Subject(ObjectHandle key, KeyUser user) {}
+    private record Subject(ObjectHandle key, KeyUser user, boolean needsActiveKey) {}
 
     private static final class Outbox {
         final SequencedMap<Subject, UseTally> waiting = new LinkedHashMap<>();
@@ -74,8 +74,8 @@ public final class KeyUseCollector implements AutoCloseable {
         this.timer = timer;
     }
 
-    void count(SlotId slot, ObjectHandle key, CallNames names) {
-        if (!meter.count(slot, key, names)) {
+    void count(SlotId slot, ObjectHandle key, CallNames names, boolean needsActiveKey) {
+        if (!meter.count(slot, key, names, needsActiveKey)) {
             dropped.increment();
         }
         if (!isTimerSet.get() && isTimerSet.compareAndSet(false, true)) {
@@ -119,7 +119,7 @@ public final class KeyUseCollector implements AutoCloseable {
 
     private void enqueue(KeyUseMeter.Taken taken) {
         Outbox outbox = outboxes.computeIfAbsent(taken.slot(), _ -> new Outbox());
-        Subject subject = new Subject(taken.key(), taken.count().last().user());
+        Subject subject = new Subject(taken.key(), taken.count().last().user(), taken.needsActiveKey());
         boolean isNew = !outbox.waiting.containsKey(subject);
         if (isNew && waiting == MAX_WAITING) {
             dropped.add(taken.count().uses());
@@ -133,7 +133,8 @@ public final class KeyUseCollector implements AutoCloseable {
         List<UsageReport.Entry> entries = new ArrayList<>();
         while (entries.size() < UsageLimits.MAX_REPORT_ENTRIES && !outbox.waiting.isEmpty()) {
             Map.Entry<Subject, UseTally> next = outbox.waiting.pollFirstEntry();
-            entries.add(new UsageReport.Entry(next.getKey().key(), next.getValue()));
+            entries.add(new UsageReport.Entry(
+                    next.getKey().key(), next.getValue(), next.getKey().needsActiveKey()));
         }
         waiting -= entries.size();
         if (entries.isEmpty()) {

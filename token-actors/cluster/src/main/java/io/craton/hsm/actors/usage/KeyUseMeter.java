@@ -28,9 +28,9 @@ final class KeyUseMeter {
     private static final long TAKEN = Long.MIN_VALUE;
 
     /** @param label the key's label at the first of these uses */
-    record Taken(SlotId slot, ObjectHandle key, String label, UseTally count) {}
+    record Taken(SlotId slot, ObjectHandle key, String label, UseTally count, boolean needsActiveKey) {}
 
-    private record Subject(int slot, long key, String user, boolean isOperator) {}
+    private record Subject(int slot, long key, String user, boolean isOperator, boolean needsActiveKey) {}
 
     private static final class Counter {
         final AtomicLong uses = new AtomicLong();
@@ -50,11 +50,11 @@ final class KeyUseMeter {
     }
 
     /** Returns false if the use was not counted because of the limit. */
-    boolean count(SlotId slot, ObjectHandle key, CallNames names) {
+    boolean count(SlotId slot, ObjectHandle key, CallNames names, boolean needsActiveKey) {
         Caller caller = names.caller();
-        ObjectHandle counted = key.isSessionObject() ? UsageReport.SESSION_KEYS : key;
-        Subject subject =
-                new Subject(slot.value(), counted.value(), caller.name(), caller.kind() == Caller.Kind.OPERATOR);
+        ObjectHandle counted = key.isSessionObject() ? names.sourceOf(key).orElse(UsageReport.SESSION_KEYS) : key;
+        Subject subject = new Subject(
+                slot.value(), counted.value(), caller.name(), caller.kind() == Caller.Kind.OPERATOR, needsActiveKey);
         long now = clock.millis();
         while (true) {
             Counter counter = counters.get(subject);
@@ -75,7 +75,7 @@ final class KeyUseMeter {
     }
 
     private static String label(ObjectHandle key, CallNames names) {
-        return key.isSessionObject()
+        return key.isSessionObject() && names.sourceOf(key).isEmpty()
                 ? KeyUseSeries.SESSION_KEYS
                 : names.of(key).map(ObjectName::label).orElse("");
     }
@@ -93,7 +93,8 @@ final class KeyUseMeter {
                         new SlotId(subject.slot()),
                         new ObjectHandle(subject.key()),
                         counter.label,
-                        new UseTally(uses, last)));
+                        new UseTally(uses, last),
+                        subject.needsActiveKey()));
             }
         });
         return taken;

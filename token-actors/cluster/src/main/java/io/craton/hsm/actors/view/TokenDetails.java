@@ -15,6 +15,7 @@ public record TokenDetails(
         PinStatus userPin,
         PinStatus soPin,
         LimitWarnings limits,
+        List<PreviousVersionUse> previousVersions,
         boolean isUnattended,
         List<ApplicationPinStatus> applicationPins) {
     public TokenDetails {

@@ -27,6 +27,7 @@ import io.craton.hsm.actors.time.RunHistory;
 import io.craton.hsm.actors.token.LoginSecretService;
 import io.craton.hsm.actors.view.ApplicationView;
 import io.craton.hsm.actors.view.OperationUse;
+import io.craton.hsm.actors.view.PreviousVersionUse;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.SessionIndicator;
 import io.craton.hsm.actors.view.TokenDescription;
@@ -64,6 +65,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.CreationBasis;
+import io.craton.hsm.core.key.DeletedPage;
 import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
@@ -72,6 +74,7 @@ import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyDependencies;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyExpectation;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
@@ -103,6 +106,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.Restriction;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
@@ -633,7 +637,17 @@ public final class MessageRegistry {
             new Entry(1408, ItemRefusal.Plain.class),
             new Entry(1409, ItemRefusal.UnknownType.class),
             new Entry(1410, ItemRefusal.OtherType.class),
-            new Entry(1411, ItemRefusal.OtherOperations.class));
+            new Entry(1411, ItemRefusal.OtherOperations.class),
+            new Entry(1600, Restriction.class),
+            new Entry(1601, Restriction.Author.class),
+            new Entry(1602, KeyChange.Undelete.class),
+            new Entry(1603, KeyChange.Erase.class),
+            new Entry(1604, KeyQuestion.ListDeleted.class),
+            new Entry(1605, KeyQuestion.DeletedListed.class),
+            new Entry(1606, DeletedPage.class),
+            new Entry(1607, DeletedPage.Entry.class),
+            new Entry(1608, PreviousVersionUse.class),
+            new Entry(1609, KeyGroup.class));
 
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,

@@ -49,6 +49,8 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.core.object.rules.TokenPolicy;
+import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.crypto.custody.DeviceCustodian;
 import io.craton.hsm.crypto.custody.DeviceSetup;
 import io.craton.hsm.cryptoki.Cryptoki;
@@ -184,7 +186,20 @@ final class DeviceTokenTest {
                 Optional.of(DEVICE))) {
             done(cluster.admin("n1").tokenManager().create(fresh, token, call.request(), call.deadlineNanos()));
         }
+        keepDeleted(cluster, fresh, 0);
         return fresh;
+    }
+
+    private void keepDeleted(FakeCluster cluster, SlotId token, int days) {
+        TestApplication operator = new TestApplication(cluster, "n1");
+        Call call = operator.call();
+        var change = new TokenPolicy.Change(Optional.empty(), List.of(), List.of(), Optional.of(days));
+        String serial = done(operator.at().ask(operator.call(), new HsmRequest.GetToken(token)))
+                .serial();
+        done(cluster.admin("n1")
+                .tokenManager()
+                .configure(
+                        token, new TokenCommand.ConfigureToken(serial, change, call.request()), call.deadlineNanos()));
     }
 
     @AfterEach
@@ -519,6 +534,27 @@ final class DeviceTokenTest {
         user.logout(session);
         awaitKeys(0);
         done(user.login(session, Role.USER, TestApplication.USER_PIN));
+    }
+
+    @Test
+    void keepsADeletedKeyInTheDeviceUntilItIsErased() {
+        KeyPairHandles pair = user.ecPair(session, true);
+        keepDeleted(cluster, slot, 7);
+        try {
+            destroy(pair.privateKey());
+            electAnotherLeader();
+            assertNothingUnknownOrMissing();
+            done(ask(new KeyRequest.Change(
+                    KeyScope.of(session), pair.privateKey(), new KeyChange.Undelete(Optional.empty()))));
+            assertSigns(pair.privateKey(), pair.publicKey());
+
+            destroy(pair.privateKey());
+            awaitKeys(1);
+            done(ask(new KeyRequest.Change(KeyScope.of(session), pair.privateKey(), new KeyChange.Erase())));
+            awaitKeys(0);
+        } finally {
+            keepDeleted(cluster, slot, 0);
+        }
     }
 
     @Test

@@ -37,6 +37,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.mechanism.MechanismPolicy;
 import io.craton.hsm.core.mechanism.Pace;
 import io.craton.hsm.core.object.rules.TokenPolicy;
+import io.craton.hsm.core.token.NothingToConvert;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenState;
@@ -211,7 +212,9 @@ public final class FakeCluster implements AutoCloseable {
                 name.equals("n3") ? MinorityPolicy.VERIFY_ONLY : MinorityPolicy.REFUSE,
                 () -> Instant.now().plus(clockOffsets.getOrDefault(name, Duration.ZERO)),
                 _ -> true,
-                device -> Optional.ofNullable(devices.get(device)));
+                device -> Optional.ofNullable(devices.get(device)),
+                new NothingToConvert(),
+                false);
         AdminService admin = node.startAdmin(system, consensus.viewOf(name), new FakeFacts(name), Clock.systemUTC());
         synchronized (nodes) {
             admins.put(name, admin);

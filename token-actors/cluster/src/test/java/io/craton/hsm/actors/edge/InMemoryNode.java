@@ -27,9 +27,11 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.ForwardingHsm;
+import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
@@ -41,6 +43,7 @@ import io.craton.hsm.core.object.rules.Exemption;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.core.token.NothingToConvert;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.crypto.BackendChoice;
@@ -150,7 +153,9 @@ public final class InMemoryNode {
                     public Set<String> lostKeys(DeviceBinding device) {
                         return lostKeys.getOrDefault(device, Set.of());
                     }
-                });
+                },
+                new NothingToConvert(),
+                false);
         service = new ForwardingHsm(node.service()) {
             @Override
             public <R> Outcome<R> ask(Call call, HsmRequest<R> request) {
@@ -242,6 +247,7 @@ public final class InMemoryNode {
                 && token.view().initialized()
                 && token.view().policy().equals(policyOfNewTokens)
                 && token.objects() == 0
+                && !hasDeletedKeys()
                 && token.userPinFailures() == 0
                 && token.soPinFailures() == 0;
     }
@@ -401,5 +407,13 @@ public final class InMemoryNode {
 
     private static long deadline() {
         return System.nanoTime() + TIMEOUT.toNanos();
+    }
+
+    private boolean hasDeletedKeys() {
+        Call operator = Call.withoutSession(Principal.operator("test"), deadline());
+        return !done(service.ask(
+                        operator, new KeyRequest.ListDeleted(KeyScope.of(DEMO), Optional.empty(), FoundObjects.START)))
+                .entries()
+                .isEmpty();
     }
 }

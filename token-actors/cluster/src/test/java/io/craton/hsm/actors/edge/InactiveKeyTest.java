@@ -126,7 +126,7 @@ class InactiveKeyTest {
     }
 
     @Test
-    void theCopyOfAPublicKeyKeepsTheStateOfItsDestroyedOriginal() {
+    void theSessionCopyOfAPublicKeyStopsWithItsDestroyedOriginal() {
         ObjectHandle original = done(keys.ask(new HsmRequest.GenerateKeyPair(
                         keys.session,
                         Mechanism.EC_KEY_PAIR_GEN,
@@ -137,10 +137,11 @@ class InactiveKeyTest {
                 .publicKey();
         ObjectHandle copy = done(keys.copy(original, false, Attributes.NONE));
         keys.bringInto(KeyState.COMPROMISED, original);
+        assertThat(keys.stateOf(copy)).isEqualTo(KeyState.COMPROMISED);
 
         done(keys.ask(new HsmRequest.DestroyObject(keys.session, original)));
 
-        assertThat(keys.stateOf(copy)).isEqualTo(KeyState.COMPROMISED);
+        assertThat(keys.stateOf(copy)).isEqualTo(KeyState.DISABLED);
     }
 
     @Test

@@ -388,17 +388,19 @@ final class UsageLimitTest {
     }
 
     @Test
-    void stopsTheCopiesThatWereMadeBeforeTheLimit() {
+    void countsAStoredCopyWithItsOriginalAndStopsASessionCopy() {
         ObjectHandle key = key("");
         List<ObjectHandle> copies = Stream.of(true, false)
                 .map(onToken -> done(copy(key, Attributes.builder().put(AttributeType.TOKEN, onToken))))
                 .toList();
         copies.forEach(copy -> done(sign(copy)));
 
-        done(change(key, total(1, SAME)));
-        copies.forEach(copy -> assertRefused(sign(copy), Fault.KEY_FUNCTION_NOT_PERMITTED));
+        done(change(key, total(2, SAME)));
+        assertRefused(sign(copies.getLast()), Fault.KEY_FUNCTION_NOT_PERMITTED);
         assertThat(copies).allMatch(copy -> read(copy, AttributeType.VALUE) instanceof AttributeAnswer.Sensitive);
+        done(sign(copies.getFirst()));
         assertThat(signUntilExhausted(key)).isEqualTo(1);
+        assertRefused(sign(copies.getFirst()), Fault.KEY_EXHAUSTED);
 
         done(change(key, new LimitChange.RemoveLimits(LimitedOperation.SIGN, true, true)));
         copies.forEach(copy -> done(sign(copy)));
@@ -408,13 +410,12 @@ final class UsageLimitTest {
     }
 
     @Test
-    void refusesALimitOnACopyFromOperatorsAndApplicationsAlike() {
+    void letsNoApplicationLimitAKeyThroughACopy() {
         ObjectHandle key = key("");
         ObjectHandle copy = done(copy(key, Attributes.builder()));
         ObjectHandle inSession = done(copy(key, Attributes.builder().put(AttributeType.TOKEN, false)));
 
         assertThat(List.<Outcome<?>>of(
-                        change(copy, total(1, SAME)),
                         set(copy, limits("sign=1")),
                         copy(key, limits("sign=1")),
                         copy(inSession, limits("sign=1").put(AttributeType.TOKEN, true))))

@@ -99,7 +99,7 @@ class TokenSnapshotsTest {
         return new TokenState(
                 it.slot(),
                 it.identity(),
-                it.objects(),
+                it.stored(),
                 it.outlines(),
                 it.catalog(),
                 it.counts(),

@@ -10,6 +10,7 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.view.ApplicationView;
+import io.craton.hsm.actors.view.PreviousVersionUse;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
@@ -42,6 +43,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.CreationBasis;
+import io.craton.hsm.core.key.DeletedPage;
 import io.craton.hsm.core.key.DueKeys;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
@@ -51,6 +53,7 @@ import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyDependencies;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyExpectation;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyOrigin;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
@@ -81,6 +84,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.Restriction;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
@@ -183,7 +187,8 @@ class TravellingMessagesTest {
                     Optional.empty(),
                     List.of(KeyHold.VERSION),
                     2,
-                    Constraints.NONE),
+                    Constraints.NONE,
+                    List.of(new Restriction.Author(Restriction.EXPIRY, new KeyUser("web", false)))),
             KeyValidity.UNRESTRICTED);
     private static final Key KEY = new Key(
             OBJECT,
@@ -200,10 +205,9 @@ class TravellingMessagesTest {
                     new KeyDependencies(
                             Optional.of(new KeyDependencies.InDevice(
                                     new DeviceBinding("hsm", Arrangement.SHARED), "craton-k-1")),
-                            true,
                             true))),
             OBJECT,
-            Optional.of(new RotationSchedule(3, 2, true, 1)),
+            Optional.of(new RotationSchedule(3, 2, true, true, 1, Optional.of(new KeyUser("anne", true)))),
             Optional.of(new ScheduledDeletion(7, BY, 0, true)));
 
     private final ActorRef<TokenReply> replyTo =
@@ -283,6 +287,8 @@ class TravellingMessagesTest {
                 new KeyChange.AllocateUses(LimitedOperation.PROTECT_BYTES, 16),
                 new KeyChange.UseCopy(Operation.WRAP, Mechanism.AES_KEY_WRAP, 16),
                 new KeyChange.Purge(),
+                new KeyChange.Undelete(Optional.of("web")),
+                new KeyChange.Erase(),
                 new KeyChange.DestroyObject(),
                 new KeyChange.MarkFetched(),
                 new KeyChange.ByRule(new VersionUpdate(
@@ -377,12 +383,13 @@ class TravellingMessagesTest {
                 new KeyQuestion.Find(new KeySelector.WithUid("0a")),
                 new KeyQuestion.Find(new KeySelector.WithPermanentName("web")),
                 new KeyQuestion.Find(new KeySelector.WithHandle(OBJECT)),
-                new KeyQuestion.ListPage("we", OBJECT, 5),
+                new KeyQuestion.ListPage(KeyGroup.KEYS, "we", OBJECT, 5),
                 new KeyQuestion.ListObjects(new ObjectQuery(ATTRIBUTES, "part", OBJECT, 10)),
                 new KeyQuestion.Search(BLOB, OBJECT),
                 new KeyQuestion.ReadState(OBJECT),
                 new KeyQuestion.PlanSuccessor(
                         KeyTarget.of(OBJECT).provided(KeyOrigin.IMPORTED), Optional.empty(), BLOB, true),
+                new KeyQuestion.ListDeleted(Optional.of("web"), OBJECT),
                 new KeyQuestion.ListDue(HandleIndex.Entry.START));
         List<KeyQuestion.Answer> answers = List.of(
                 new KeyQuestion.Found(KEY),
@@ -392,6 +399,15 @@ class TravellingMessagesTest {
                         new SearchPage(List.of(new SearchPage.Hit(KEY, ATTRIBUTES, STATUS, 5, true)), OBJECT, true)),
                 new KeyQuestion.StateRead(STATUS),
                 new KeyQuestion.Planned(KEY.current(), Optional.of(PLAN)),
+                new KeyQuestion.DeletedListed(new DeletedPage(
+                        List.of(new DeletedPage.Entry(
+                                new Key.Part(OBJECT, Attributes.NONE),
+                                "web",
+                                2,
+                                new UserAndTime(new KeyUser("web", false), 1),
+                                2)),
+                        OBJECT,
+                        true)),
                 new KeyQuestion.DueListed(new DueKeys(
                         "demo",
                         List.of(new DueKeys.Due(OBJECT, "web", false, Optional.of(KeyRefusal.NO_LOGIN))),
@@ -567,6 +583,7 @@ class TravellingMessagesTest {
                         VersionConstraints.NONE.following(
                                 new KeyConstraints(1, 2, false, false, false, 0, false, 0, 0, true), 1),
                         true,
+                        OBJECT,
                         Optional.of(new SealedMaterial(BLOB)),
                         List.of(OBJECT),
                         Optional.empty(),
@@ -609,6 +626,7 @@ class TravellingMessagesTest {
                                 ATTRIBUTES,
                                 VersionConstraints.NONE,
                                 false,
+                                OBJECT,
                                 Optional.empty(),
                                 List.of(),
                                 Optional.empty(),
@@ -647,6 +665,7 @@ class TravellingMessagesTest {
                                 7, List.of(new TokenDetails.OwnerStatus(APPLICATION.owner(), 3, 2, 400))),
                         new TokenDetails.PinStatus(10, List.of()),
                         new LimitWarnings(List.of(new KeyName(OBJECT, "web", true)), List.of()),
+                        List.of(new PreviousVersionUse(new KeyName(OBJECT, "web.v1", true), "shop", 5, true)),
                         true,
                         List.of(new TokenDetails.ApplicationPinStatus(APPLICATION.owner(), "web", false, 1, 4)))),
                 new TokenReply.Applications(
@@ -717,7 +736,7 @@ class TravellingMessagesTest {
                         new UsageReport("n2/0011", 1, List.of(new UsageReport.Entry(OBJECT, USES)))),
                 new TokenCommand.Duplicate(OBJECT, true),
                 new TokenCommand.FindResult(new Cause(CAUSE.request(), 11, Optional.of(BLOB))),
-                new TokenCommand.DestroyObject(CAUSE, SESSION, OBJECT));
+                new TokenCommand.DestroyObject(CAUSE, SESSION, OBJECT, new UserAndTime(new KeyUser("web", false), 1)));
     }
 
     private void assertTravels(ClusterMessage message) {

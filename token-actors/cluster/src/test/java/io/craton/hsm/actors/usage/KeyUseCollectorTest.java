@@ -124,7 +124,7 @@ final class KeyUseCollectorTest {
     private void use(ObjectHandle key, String label) {
         CallNames names = new CallNames(Caller.application("web", ""));
         names.note(key, new ObjectName(label, ""));
-        uses.count(SLOT, key, names);
+        uses.count(SLOT, key, names, false);
     }
 
     private static long total(UsageReport report) {

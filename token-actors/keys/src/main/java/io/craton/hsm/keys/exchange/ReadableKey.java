@@ -201,9 +201,7 @@ public final class ReadableKey implements AutoCloseable {
         if (version.constraints().needsApproval()) {
             return "it needs approval for each use, which a copy would not enforce";
         }
-        return version.dependencies().hasLimitedOriginal()
-                ? "it is a copy of a key that has usage limits"
-                : "the token does not reveal its value. Approved mode and standard mode do not reveal each other's keys";
+        return "the token does not reveal its value. Approved mode and standard mode do not reveal each other's keys";
     }
 
     /** A copy has no state, so a key may leave only if it is active, or in the state {@code tolerated}. */

@@ -4,6 +4,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -15,7 +16,6 @@ import io.craton.hsm.keys.file.KeyFile;
 import io.craton.hsm.keys.lifecycle.KeyRotation;
 import io.craton.hsm.keys.lifecycle.SuppliedKey;
 import io.craton.hsm.keys.token.KeyWording;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +90,7 @@ public final class VersionImport {
     }
 
     /** See {@link KeyRotation#addVersion}. The token gives the certificates the label and the ID of the version. */
-    public Key run(Duration overlap, Staging staging) {
+    public Key run(Overlap overlap, Staging staging) {
         issuers.run();
         List<Template> own =
                 certificates.stream().map(it -> it.template("", Octets.EMPTY)).toList();

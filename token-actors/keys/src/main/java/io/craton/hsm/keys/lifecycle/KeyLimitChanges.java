@@ -6,10 +6,8 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.UsefulLimit;
-import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.limit.KeyLimits;
 import io.craton.hsm.core.limit.Limit;
 import io.craton.hsm.core.limit.LimitChange;
@@ -52,9 +50,7 @@ public record KeyLimitChanges(TokenAccess token) {
             }
             return;
         }
-        if (KeyCopies.limitsACopy(key.attributes(), status.limits(), after)) {
-            throw refused(KeyRefusal.LIMIT_ON_COPY.text());
-        }
+
         new UsefulLimit(change.operation())
                 .flaw(key.attributes(), status.limits())
                 .map(UsefulLimit.Useless::text)

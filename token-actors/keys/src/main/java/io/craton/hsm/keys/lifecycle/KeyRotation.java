@@ -7,6 +7,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.Successor;
 import io.craton.hsm.core.key.VersionOptions;
@@ -15,7 +16,6 @@ import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -24,7 +24,7 @@ import java.util.List;
  */
 public record KeyRotation(TokenKeyAccess access, KeyGrants grants) {
     /** Generates the version after the selected one, which must be current. */
-    public Key rotate(Key key, Duration overlap, Staging staging) {
+    public Key rotate(Key key, Overlap overlap, Staging staging) {
         return rotate(KeyTarget.of(key), nextVersion(key, overlap, staging));
     }
 
@@ -40,8 +40,8 @@ public record KeyRotation(TokenKeyAccess access, KeyGrants grants) {
     }
 
     /** The options for the version after the selected one. */
-    private VersionOptions nextVersion(Key key, Duration overlap, Staging staging) {
-        return new VersionOptions(key.selectedVersion().number(), overlap.toMillis(), staging);
+    private VersionOptions nextVersion(Key key, Overlap overlap, Staging staging) {
+        return new VersionOptions(key.selectedVersion().number(), 0, staging).overlap(overlap);
     }
 
     /** Has the token stage or refuse a version with which an application would lose the key. */
@@ -50,7 +50,7 @@ public record KeyRotation(TokenKeyAccess access, KeyGrants grants) {
     }
 
     /** Adds the version after the selected one, which must be current. */
-    public Key addVersion(Key key, SuppliedKey material, Duration overlap, Staging staging) {
+    public Key addVersion(Key key, SuppliedKey material, Overlap overlap, Staging staging) {
         return addVersion(KeyTarget.of(key), nextVersion(key, overlap, staging), material);
     }
 
@@ -87,18 +87,19 @@ public record KeyRotation(TokenKeyAccess access, KeyGrants grants) {
      *
      * @param force even if it lacks the certificate, the trust or the limits of the current version
      */
-    public Key complete(Key key, Duration overlap, boolean force) {
-        return access.change(staged(key).handle(), new KeyChange.CompleteRotation(overlap.toMillis(), force));
+    public Key complete(Key key, Overlap overlap, boolean force) {
+        return access.change(
+                staged(key).handle(), new KeyChange.CompleteRotation(overlap.millis(), overlap.isChosen(), force));
     }
 
     /**
      * Makes the {@linkplain #predecessor predecessor} current again. The present version is kept, and decrypts and
      * verifies like any previous one. Only for operators.
      */
-    public Key undo(Key key, Duration overlap) {
+    public Key undo(Key key, Overlap overlap) {
         return access.change(
                 predecessor(key).handle(),
-                new KeyChange.UndoRotation(key.current().number(), overlap.toMillis()));
+                new KeyChange.UndoRotation(key.current().number(), overlap.millis(), overlap.isChosen()));
     }
 
     /** @throws Refusal if the key has no older version */

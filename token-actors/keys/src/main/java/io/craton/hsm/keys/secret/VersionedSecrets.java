@@ -16,6 +16,7 @@ import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyEdits;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
@@ -110,19 +111,15 @@ public final class VersionedSecrets {
     /**
      * Passes on the secrets whose names begin with a prefix.
      *
-     * @throws Refusal if the token has more matching objects than {@link TokenKeyAccess#MAX_LISTED}
+     * @throws Refusal if the time for a scan ends first
      */
     public void list(String prefix, Consumer<StoredSecret> each) {
-        boolean isComplete = keys.list(prefix, key -> {
+        keys.forEach(KeyGroup.secretsIn(prefix), key -> {
             String name = key.name();
             if (KindOfKey.SECRET.includes(key) && name.startsWith(prefix) && !name.equals(prefix)) {
                 each.accept(new StoredSecret(key));
             }
         });
-        if (!isComplete) {
-            throw Refusal.conflict(
-                    "The token has too many keys and secrets for one list. List a longer path, or use the native API, which has pages.");
-        }
     }
 
     /**

@@ -5,6 +5,7 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyCreation;
@@ -41,7 +42,10 @@ public record ObjectCreator(TokenAccess token) {
 
     /** The attributes that the object would have, including those that the token computes. */
     public Attributes check(Template template) {
-        return token.ask(new HsmRequest.CheckObject(token.asUser(), copy(template)));
+        // An operator of an unattended token has a session only on demand, and only a token object can do without.
+        KeyScope scope =
+                template.attributes().flag(AttributeType.TOKEN) ? token.asUser() : KeyScope.of(token.session());
+        return token.ask(new HsmRequest.CheckObject(scope, copy(template)));
     }
 
     /** Creates all objects or none, whatever their names. */

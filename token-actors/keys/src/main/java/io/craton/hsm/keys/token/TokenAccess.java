@@ -270,6 +270,10 @@ public final class TokenAccess {
         return caller.knownToken().orElseGet(this::view).label();
     }
 
+    public int keepDeletedDays() {
+        return caller.knownToken().orElseGet(this::view).policy().keepDeletedDays();
+    }
+
     public Optional<DeviceBinding> device() {
         return caller.knownToken().orElseGet(this::view).device();
     }

@@ -12,6 +12,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -137,8 +138,19 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
         return KeyWording.of(key.selectedVersion()) + " in token " + token.name();
     }
 
-    public KeyPage page(String search, ObjectHandle after, int limit) {
-        return token.ask(new KeyRequest.ListPage(token.scope(), search, after, limit));
+    public KeyPage page(KeyGroup group, String search, ObjectHandle after, int limit) {
+        return token.ask(new KeyRequest.ListPage(token.scope(), group, search, after, limit));
+    }
+
+    public void forEach(KeyGroup group, Consumer<Key> each) {
+        KeyPage last = token.scan(FoundObjects.START, after -> page(group, "", after, KEYS_PER_READ), page -> {
+            page.keys().forEach(each);
+            return true;
+        });
+        if (!last.isLast()) {
+            throw Refusal.conflict(
+                    "There are too many keys or secrets to list them in one request. List a longer path, or use the native API, which has pages.");
+        }
     }
 
     /** Returns whether the list is complete. */
@@ -147,7 +159,7 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
         long[] bytes = {0};
         return token.scan(
                         FoundObjects.START,
-                        after -> page(search, after, Math.min(KEYS_PER_READ, MAX_LISTED - count[0])),
+                        after -> page(KeyGroup.ALL, search, after, Math.min(KEYS_PER_READ, MAX_LISTED - count[0])),
                         page -> {
                             page.keys().forEach(each);
                             count[0] += page.keys().size();

@@ -306,6 +306,11 @@ public final class VersionOperation {
         if (rule == KeyRule.MECHANISM_NOT_ALLOWED) {
             return Optional.of(Refusal.of(rule.fault(), subject() + notPermitted(verb)));
         }
+        if (rule == KeyRule.KEY_AWAITS_DELETION) {
+            return Optional.of(
+                    Refusal.of(rule.fault(), subject() + " is scheduled for deletion, so it cannot " + verb + ".")
+                            .because(rule));
+        }
         if (rule == KeyRule.KEY_OUTSIDE_PERIOD) {
             return Optional.of(Refusal.of(
                     rule.fault(), subject() + " has expired or is not valid yet, so it cannot " + verb + "."));

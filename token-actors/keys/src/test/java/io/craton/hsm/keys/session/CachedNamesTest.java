@@ -18,6 +18,7 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -141,7 +142,7 @@ class CachedNamesTest {
                     TestApplication other = new TestApplication(cluster, "n2");
                     other.close(other.openLoggedIn(token.slot));
                 },
-                () -> owner().rotation().rotate(web, DAY, Staging.NEVER),
+                () -> owner().rotation().rotate(web, Overlap.of(DAY), Staging.NEVER),
                 () -> owner().destroy(web, true));
 
         for (Runnable change : changes) {
@@ -163,14 +164,15 @@ class CachedNamesTest {
             Key before = owner().find(WEB);
             assertSeenAtOnce(
                     name,
-                    () -> owner().rotation().rotate(before, DAY, Staging.NEVER),
+                    () -> owner().rotation().rotate(before, Overlap.of(DAY), Staging.NEVER),
                     key -> key.current().number() > before.current().number());
         }
     }
 
     @Test
     void cachesAKeyWithManyVersionsByItsUid() {
-        IntStream.range(0, 40).forEach(_ -> owner().rotation().rotate(owner().find(WEB), DAY, Staging.NEVER));
+        IntStream.range(0, 40)
+                .forEach(_ -> owner().rotation().rotate(owner().find(WEB), Overlap.of(DAY), Staging.NEVER));
 
         cache(() -> cached(new KeySelector.WithUid(web.uid())));
         cache(() -> cached(new KeySelector.WithPermanentName("web")));
@@ -178,14 +180,14 @@ class CachedNamesTest {
 
     @Test
     void seesAStagedVersionAndADestroyedOne() {
-        Key rotated = owner().rotation().rotate(web, DAY, Staging.NEVER);
+        Key rotated = owner().rotation().rotate(web, Overlap.of(DAY), Staging.NEVER);
         Key first = rotated.selecting(rotated.versions().getFirst());
 
         assertSeenAtOnce(
                 WEB, () -> owner().destroy(first, false), key -> key.versions().size() == 1);
         assertSeenAtOnce(
                 WEB,
-                () -> owner().rotation().rotate(owner().find(WEB), DAY, Staging.ALWAYS),
+                () -> owner().rotation().rotate(owner().find(WEB), Overlap.of(DAY), Staging.ALWAYS),
                 key -> key.inStage(Key.Stage.STAGED).isPresent());
     }
 

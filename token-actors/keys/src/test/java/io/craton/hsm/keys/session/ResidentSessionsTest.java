@@ -24,6 +24,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
@@ -100,7 +101,7 @@ class ResidentSessionsTest {
         for (int version = 2; version <= 4; version++) {
             warmUp();
             // With an overlap, the previous version would still sign.
-            current = token.at("n1").rotation().rotate(current, Duration.ofHours(1), Staging.NEVER);
+            current = token.at("n1").rotation().rotate(current, Overlap.of(Duration.ofHours(1)), Staging.NEVER);
             current = current.selecting(current.current());
             for (String node : FOLLOWERS) {
                 assertThat(sign(node).version()).isEqualTo(version);
@@ -112,7 +113,7 @@ class ResidentSessionsTest {
     void seesARotationThatItMissedWhileItWasCutOff() {
         warmUp();
         cluster.cut("n3");
-        token.at("n1").rotation().rotate(key, Duration.ofHours(1), Staging.NEVER);
+        token.at("n1").rotation().rotate(key, Overlap.of(Duration.ofHours(1)), Staging.NEVER);
 
         assertThat(token.isLeased("n3")).isFalse();
         cluster.heal("n3");
@@ -263,7 +264,7 @@ class ResidentSessionsTest {
         for (String name : List.of("web", "hidden", "free")) {
             assertLacks("create", () -> user.generate(name, KeySpec.named("aes"), KeyProperties.DEFAULT));
         }
-        assertLacks("lifecycle", () -> user.rotation().rotate(key, Duration.ZERO, Staging.NEVER));
+        assertLacks("lifecycle", () -> user.rotation().rotate(key, Overlap.of(Duration.ZERO), Staging.NEVER));
         assertLacks("lifecycle", () -> user.states().set(key, KeyState.SUSPENDED, "test"));
         assertLacks("destroy", () -> user.destroy(key, true));
         assertLacks("lifecycle,destroy", () -> rotator.scheduleDeletion(key, Duration.ofDays(7)));

@@ -21,8 +21,12 @@ import java.util.stream.Stream;
  * cryptographic module, whatever the policy allows.
  *
  * @param exemptions sorted, without duplicates
+ * @param keepDeletedDays for how long operators can bring back what is deleted; 0 to erase it at once
  */
-public record TokenPolicy(KeyPolicy keyPolicy, List<Exemption> exemptions) {
+public record TokenPolicy(KeyPolicy keyPolicy, List<Exemption> exemptions, int keepDeletedDays) {
+    public static final int DEFAULT_KEEP_DELETED_DAYS = 7;
+    public static final int MAX_KEEP_DELETED_DAYS = 90;
+
     /** The policy of a new token. */
     public static final TokenPolicy DEFAULT = new TokenPolicy(KeyPolicy.STRICT, List.of());
 
@@ -30,17 +34,29 @@ public record TokenPolicy(KeyPolicy keyPolicy, List<Exemption> exemptions) {
         exemptions = exemptions.stream().distinct().sorted().toList();
     }
 
+    public TokenPolicy(KeyPolicy keyPolicy, List<Exemption> exemptions) {
+        this(keyPolicy, exemptions, DEFAULT_KEEP_DELETED_DAYS);
+    }
+
     /**
      * Changes the named parts of a policy, so that concurrent changes of other parts are kept.
      *
      * @param forbid takes precedence over {@code allow}
      */
-    public record Change(Optional<KeyPolicy> keyPolicy, List<Exemption> allow, List<Exemption> forbid) {
+    public record Change(
+            Optional<KeyPolicy> keyPolicy,
+            List<Exemption> allow,
+            List<Exemption> forbid,
+            Optional<Integer> keepDeletedDays) {
         public static final Change NONE = new Change(Optional.empty(), List.of(), List.of());
 
         public Change {
             allow = List.copyOf(allow);
             forbid = List.copyOf(forbid);
+        }
+
+        public Change(Optional<KeyPolicy> keyPolicy, List<Exemption> allow, List<Exemption> forbid) {
+            this(keyPolicy, allow, forbid, Optional.empty());
         }
 
         /** The change that turns every policy into this one. */
@@ -50,7 +66,8 @@ public record TokenPolicy(KeyPolicy keyPolicy, List<Exemption> exemptions) {
                     policy.exemptions,
                     Stream.of(Exemption.values())
                             .filter(it -> !policy.allows(it))
-                            .toList());
+                            .toList(),
+                    Optional.of(policy.keepDeletedDays));
         }
     }
 
@@ -81,7 +98,8 @@ public record TokenPolicy(KeyPolicy keyPolicy, List<Exemption> exemptions) {
                 change.keyPolicy.orElse(keyPolicy),
                 Stream.concat(exemptions.stream(), change.allow.stream())
                         .filter(it -> !change.forbid.contains(it))
-                        .toList());
+                        .toList(),
+                change.keepDeletedDays.orElse(keepDeletedDays));
     }
 
     /** Checks the use of a key with a mechanism that the node serves. */

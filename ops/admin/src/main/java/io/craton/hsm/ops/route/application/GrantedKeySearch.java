@@ -7,6 +7,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.id.TokenSlots;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.ops.api.application.ApplicationEntry.GrantedKey;
 import io.craton.hsm.ops.api.application.ApplicationEntry.GrantedKeys;
@@ -67,10 +68,12 @@ final class GrantedKeySearch {
             List<GrantedKey> found,
             List<Grant> unmatched) {
         boolean complete = true;
+        KeyGroup group = KeyGroup.selectedBy(
+                policy.grants().stream().filter(it -> it.covers(slot)).toList());
         ObjectHandle after = new ObjectHandle(0);
         while ((found.size() <= MAX_KEYS || unmatched.stream().anyMatch(it -> it.covers(slot)))
                 && call.deadlineNanos() - System.nanoTime() > 0) {
-            KeyPage page = OperatorApplication.keys(node, call, slot).page("", after, PAGE_KEYS);
+            KeyPage page = OperatorApplication.keys(node, call, slot).page(group, after, PAGE_KEYS);
             for (Key key : page.keys()) {
                 if (key.selectedVersion().isLocked()) {
                     complete = false;

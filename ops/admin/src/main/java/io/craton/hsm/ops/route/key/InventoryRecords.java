@@ -47,7 +47,7 @@ final class InventoryRecords {
         Attributes attributes = summary.main().attributes();
         Optional<KeyStrength> strength = attributes.keyType().map(type -> KeyStrength.of(type, attributes));
         InventoryRule.Key key = new InventoryRule.Key(
-                attributes,
+                whole.withMechanisms(summary),
                 summary.totals().created().map(it -> instant(it.atMillis())),
                 summary.totals().used().map(it -> instant(it.last().atMillis())),
                 whole.schedule()

@@ -64,7 +64,8 @@ final class KeyApprovalResource {
                         .orElseThrow(
                                 () -> Refusal.malformed("The period must be a number with a unit, such as 30m or 2h."));
         AccessTerms terms = AccessTerms.inAdvance(
-                words(wanted.operations()), wanted.uses(), period, words(wanted.digests()), wanted.reason());
+                        words(wanted.operations()), wanted.uses(), period, words(wanted.digests()), wanted.reason())
+                .onlyWith(wanted.mechanism());
         String id = call.keys()
                 .accessRequests()
                 .request(call.key(), Optional.of(wanted.application()), terms)

@@ -111,7 +111,7 @@ final class KeyDetailResource {
                 names(permitted.orElse(List.of()).stream()
                         .filter(it -> mayOnlyAsk(it.policy(), keys.slot(), key, main.attributes()))
                         .toList()),
-                loss(objects, version, entry, users)
+                loss(call.keys(), objects, version, entry, users)
                         + device.map(it -> " Unless it was adopted, it is destroyed in device " + Wording.quote(it)
                                         + " too.")
                                 .orElse(""));
@@ -169,8 +169,13 @@ final class KeyDetailResource {
     }
 
     private static String loss(
-            List<TokenObject> objects, Key.Version version, KeyEntry entry, List<KeyDetails.RecentUser> users) {
-        return "This destroys " + KeyRecords.partsInWords(objects) + " on all nodes. It cannot be undone."
+            KeyService keys,
+            List<TokenObject> objects,
+            Key.Version version,
+            KeyEntry entry,
+            List<KeyDetails.RecentUser> users) {
+        return "This destroys " + KeyRecords.partsInWords(objects) + (version.hasCopies() ? ", and its copies," : "")
+                + " on all nodes. " + DeletedKeyResource.undoing(keys)
                 + (new KeyDescription(version).recoversData()
                         ? " Anything that only this key can decrypt, unwrap or derive is lost too."
                         : "")

@@ -15,6 +15,7 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.UsefulLimit;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.KeyLimits;
@@ -45,6 +46,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +88,7 @@ final class KeyResource {
         boolean isExtractable = KeyCall.isSet(request.extractable());
         KeyLimits limits = LimitNotation.parse(Objects.requireNonNullElse(request.limits(), ""));
         Optional<KeyChange.SetSchedule> schedule =
-                Optional.ofNullable(request.rotation()).map(it -> RotationResource.schedule(it, Key.DEFAULT_OVERLAP));
+                Optional.ofNullable(request.rotation()).map(it -> RotationResource.schedule(it, Overlap.DEFAULT));
         KeyProperties properties = properties(request)
                 .followedBy(Stream.concat(limiting(request.label(), limits), schedule.stream())
                         .toList())
@@ -102,10 +105,7 @@ final class KeyResource {
                 () -> {
                     String token = Wording.quote(call.keys().tokenLabel());
                     Key made = generate(
-                            call.keys(),
-                            request.label(),
-                            spec,
-                            KeyCall.isSet(request.bound()) ? properties.bound() : properties);
+                            call.keys(), request.label(), spec, properties.separated(spec.type(), request.bound()));
                     return generated(
                             made.selectedVersion(),
                             "Generated " + key + " in token " + token + ", with ID "
@@ -220,6 +220,7 @@ final class KeyResource {
                         .map(TokenObject::of)
                         .toList());
         String name = call.keys().inWords(key);
+        String undoing = DeletedKeyResource.undoing(call.keys());
         String early = key.deletion().isPresent() ? ", before its waiting period ends" : "";
         return new Plan<>(token -> "Destroy " + objects + " in " + token + early, parts, () -> {
             List<ObjectHandle> destroyed = call.keys().destroy(key, isAll);
@@ -227,8 +228,16 @@ final class KeyResource {
             return new Deletion.Destroyed(
                     destroyed.stream().map(KeyWording::handle).toList(),
                     warnings,
-                    "Destroyed " + name + versions + "." + Warning.text(warnings));
+                    "Destroyed " + name + versions + copies(destroyed, parts) + ". " + undoing
+                            + Warning.text(warnings));
         });
+    }
+
+    private static String copies(List<ObjectHandle> destroyed, List<ObjectHandle> parts) {
+        long others = destroyed.stream()
+                .filter(Predicate.not(Set.copyOf(parts)::contains))
+                .count();
+        return others == 0 ? "" : ", and its copies and aliases (" + Wording.count((int) others, "object") + ")";
     }
 
     /** The versions other than the selected one, newest first. */
@@ -266,7 +275,10 @@ final class KeyResource {
                                     + after.deletion()
                                             .map(it -> " at " + Periods.time(it.dueMillis()))
                                             .orElse("")
-                                    + (after.state() == KeyState.DISABLED ? "." : ". It can be used until then."));
+                                    + (after.state() == KeyState.DISABLED
+                                                    || !after.main().isKey()
+                                            ? "."
+                                            : ". Until then it only decrypts and verifies."));
                 });
     }
 

@@ -49,6 +49,7 @@ public final class KeyRoutes {
         return Stream.of(
                         new ObjectResource(routes).routes(),
                         new KeyResource(routes).routes(),
+                        new DeletedKeyResource(routes).routes(),
                         new KeySettingsResource(routes).routes(),
                         new KeyLimitResource(routes).routes(),
                         new StatefulSigningResource(routes).routes(),

@@ -30,11 +30,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Shows and changes the states of keys. It needs no login, so a key can be suspended without the PIN. */
 final class KeyStateResource {
     private static final List<Warning> SEE_SHOW = restricted("To see whether it works now, run \"key show\".");
+
+    private static final int MAX_NAMED = 10;
 
     private final KeyRoutes routes;
 
@@ -250,7 +253,24 @@ final class KeyStateResource {
                 objects.stream().map(KeyWording::handle).collect(Collectors.joining(",")),
                 warnings,
                 KeyWording.capitalized(name) + (obstacles.isEmpty() ? " is " + to.word() : " was activated")
-                        + " on all nodes" + inVersions(key, covered) + "." + Warning.text(warnings));
+                        + " on all nodes" + inVersions(key, covered) + "."
+                        + (to == KeyState.COMPROMISED ? sameValue(key, objects) : "") + Warning.text(warnings));
+    }
+
+    private static String sameValue(Key key, List<ObjectHandle> changed) {
+        if (key.current().main().attributes().objectClass().isEmpty()) {
+            return " The token could not look for keys with the same value, because nobody is logged in. Repeat this with its PIN.";
+        }
+        List<String> others = changed.stream()
+                .filter(Predicate.not(Set.copyOf(key.handles())::contains))
+                .map(KeyWording::handle)
+                .toList();
+        return others.isEmpty()
+                ? ""
+                : " So are its copies and other keys with its value: " + Wording.count(others.size(), "object")
+                        + (others.size() > MAX_NAMED ? ", including" : ", with")
+                        + (others.size() == 1 ? " the handle " : " the handles ")
+                        + KeyWording.list(others.stream().limit(MAX_NAMED).toList()) + ".";
     }
 
     private static List<Warning> restricted(String words) {

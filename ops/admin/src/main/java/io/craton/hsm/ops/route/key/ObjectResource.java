@@ -84,6 +84,7 @@ final class ObjectResource {
         List<TokenObject> objects = call.keys().requireDestroyable(handles);
         String words = KeyRecords.partsInWords(objects);
         String label = Wording.quote(call.keys().tokenLabel());
+        String undoing = DeletedKeyResource.undoing(call.keys());
         boolean isWholeVersion = call.keys()
                 .lookUp(new KeySelector.WithHandle(handles.getFirst()))
                 .filter(key -> Set.copyOf(key.selectedVersion().handles()).equals(Set.copyOf(handles)))
@@ -97,7 +98,7 @@ final class ObjectResource {
             return new Deletion.Destroyed(
                     handles.stream().map(KeyWording::handle).toList(),
                     List.of(),
-                    "Destroyed " + words + " in token " + label + ".");
+                    "Destroyed " + words + " in token " + label + ". " + undoing);
         });
     }
 }

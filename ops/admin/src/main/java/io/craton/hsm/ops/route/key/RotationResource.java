@@ -6,9 +6,11 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.lifecycle.KeyState;
+import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.keys.KeyDescription;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.lifecycle.KeyRotation;
@@ -128,8 +130,8 @@ final class RotationResource {
 
     /** @param change adds the version, given the overlap */
     static Plan<Rotations.Result> rotation(
-            KeyCall<?> call, Key key, Rotations.Rotate terms, BiFunction<Duration, Staging, Key> change) {
-        Duration overlap = overlap(key, terms.overlap());
+            KeyCall<?> call, Key key, Rotations.Rotate terms, BiFunction<Overlap, Staging, Key> change) {
+        Overlap overlap = overlap(key, terms.overlap());
         List<String> losing = losingNextVersion(call, key);
         Boolean stage = terms.stage();
         Staging staging = stage == null ? Staging.IF_NEEDED : stage ? Staging.ALWAYS : Staging.NEVER;
@@ -150,7 +152,7 @@ final class RotationResource {
             throw Refusal.conflict(notGranted(losing) + " Change the grants, or force the completion.")
                     .because(Problem.Cause.ACCESS_WOULD_END);
         }
-        Duration overlap = overlap(key, call.request().overlap());
+        Overlap overlap = overlap(key, call.request().overlap());
         return new Plan<>(
                 token -> (force ? "Force version " : "Promote version ") + staged.number() + " of " + name(key)
                         + withOverlap(overlap) + " in " + token,
@@ -169,7 +171,7 @@ final class RotationResource {
                             + ". Change the grants, or force the change.")
                     .because(Problem.Cause.ACCESS_WOULD_END);
         }
-        Duration overlap = overlap(key, call.request().overlap());
+        Overlap overlap = overlap(key, call.request().overlap());
         String versions = "version " + previous.number() + " of the key " + Wording.quote(key.name());
         return new Plan<>(
                 token -> "Return from version " + newer.number() + " to " + versions + withOverlap(overlap) + " in "
@@ -212,14 +214,16 @@ final class RotationResource {
         return schedule(request, key.defaultOverlap());
     }
 
-    static KeyChange.SetSchedule schedule(Rotations.Schedule request, Duration defaultOverlap) {
+    static KeyChange.SetSchedule schedule(Rotations.Schedule request, Overlap defaultOverlap) {
         Duration every = Periods.parse("interval", request.every(), RotationSchedule.MIN_INTERVAL, MAX_PERIOD);
         Duration first = request.first() == null
                 ? every
                 : Periods.parse("time until the first rotation", request.first(), Duration.ZERO, every);
+        Overlap overlap = overlap(request.overlap(), defaultOverlap);
         return new KeyChange.SetSchedule(
                 every.toMillis(),
-                overlap(request.overlap(), defaultOverlap).toMillis(),
+                overlap.millis(),
+                overlap.isChosen(),
                 KeyCall.isSet(request.stage()),
                 first.toMillis());
     }
@@ -232,7 +236,7 @@ final class RotationResource {
     private static String periods(KeyChange.SetSchedule schedule) {
         return " every " + PeriodText.of(schedule.everyMillis()) + ", first after "
                 + PeriodText.of(schedule.firstMillis()) + ","
-                + withOverlap(Duration.ofMillis(schedule.overlapMillis()));
+                + withOverlap(Overlap.of(Duration.ofMillis(schedule.overlapMillis())));
     }
 
     private static Plan<Rotations.Result> unschedule(KeyCall<Empty> call) {
@@ -257,20 +261,20 @@ final class RotationResource {
                         keys.object(next.handle()).attributes());
     }
 
-    private static Duration overlap(Key key, @Nullable String text) {
+    private static Overlap overlap(Key key, @Nullable String text) {
         return overlap(text, key.defaultOverlap());
     }
 
-    private static Duration overlap(@Nullable String text, Duration fallback) {
-        return text == null ? fallback : Periods.parse("overlap", text, Duration.ZERO, MAX_PERIOD);
+    private static Overlap overlap(@Nullable String text, Overlap fallback) {
+        return text == null ? fallback : Overlap.of(Periods.parse("overlap", text, Duration.ZERO, MAX_PERIOD));
     }
 
     private static String name(Key key) {
         return TokenObject.of(key.selectedVersion().main()).inWords();
     }
 
-    private static String withOverlap(Duration overlap) {
-        return " with an overlap of " + PeriodText.of(overlap.toMillis());
+    private static String withOverlap(Overlap overlap) {
+        return " with an overlap of " + PeriodText.of(overlap.millis());
     }
 
     private static String notGranted(List<String> applications) {
@@ -338,7 +342,14 @@ final class RotationResource {
     private static String fate(Key.Version previous) {
         return " Version " + previous.number()
                 + activeUntil(previous)
-                        .map(it -> " stays active until " + it)
+                        .map(it -> " stays active until " + it
+                                + (previous.status()
+                                                .record()
+                                                .scheduledEnd()
+                                                .filter(StateChange::isPostponable)
+                                                .isPresent()
+                                        ? ", or longer while it signs or encrypts"
+                                        : ""))
                         .orElse(" is " + previous.state().word())
                 + ".";
     }

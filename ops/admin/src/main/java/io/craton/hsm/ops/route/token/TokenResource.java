@@ -4,6 +4,9 @@ import static io.craton.hsm.core.Wording.quote;
 
 import io.craton.hsm.actors.admin.NewToken;
 import io.craton.hsm.actors.admin.TokenManager;
+import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.audit.RequestTrace;
 import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.fault.Fault;
@@ -12,6 +15,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.id.SlotSet;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenLimits;
@@ -25,7 +29,9 @@ import io.craton.hsm.ops.api.token.TokenApi.PinPolicyRequest;
 import io.craton.hsm.ops.api.token.TokenApi.RenameRequest;
 import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
 import io.craton.hsm.ops.route.ApiCall;
+import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Route;
 import java.util.Arrays;
 import java.util.List;
@@ -79,6 +85,12 @@ public final class TokenResource {
                         this::withValidPolicy,
                         this::setPolicy,
                         (token, request) -> "Change the policy of " + token.name() + ": " + words(change(request))),
+                route(
+                                TokenApi.SET_RETENTION,
+                                this::withValidRetention,
+                                this::setRetention,
+                                (token, request) -> "In " + token.name() + ", " + retention(request.days()))
+                        .assessedBy(TokenResource::impactOfRetention),
                 route(
                         TokenApi.SET_PIN_POLICY,
                         this::withValidPinPolicy,
@@ -267,6 +279,41 @@ public final class TokenResource {
                 token.slot(),
                 token.label(),
                 "New PINs of " + token.name() + " need at least " + bytes + " bytes. The current PINs stay valid.");
+    }
+
+    /** Less than the default would be a way to purge keys alone. */
+    private static Impact impactOfRetention(ApiCall<TokenApi.RetentionRequest> call) {
+        Impact most = Impact.of(AdminOperation.TOKEN_SET_RETENTION, SlotSet.of(Parameters.slot(call)));
+        return call.request().days() < TokenPolicy.DEFAULT_KEEP_DELETED_DAYS ? most : most.only(Effect.ACCESS);
+    }
+
+    private TokenWording withValidRetention(ApiCall<TokenApi.RetentionRequest> call) {
+        int days = call.request().days();
+        if (days < 0 || days > TokenPolicy.MAX_KEEP_DELETED_DAYS) {
+            throw Refusal.malformed(
+                    "A token keeps deleted keys for 0 to " + TokenPolicy.MAX_KEEP_DELETED_DAYS + " days.");
+        }
+        return TokenWording.existing(node, call);
+    }
+
+    private static String retention(int days) {
+        return days == 0 ? "erase deleted keys at once" : "keep deleted keys for " + Wording.count(days, "day");
+    }
+
+    private TokenChanged setRetention(TokenWording token, ApiCall<TokenApi.RetentionRequest> call) {
+        int days = call.request().days();
+        var change = new TokenPolicy.Change(Optional.empty(), List.of(), List.of(), Optional.of(days));
+        var command = new TokenCommand.ConfigureToken(token.serial(), change, RecoveryResource.request(node, call));
+        RecoveryResource.require(tokens().configure(token.id(), command, call.deadlineNanos()));
+        if (days > 0 && slots.token(token.id(), call).policy().keepDeletedDays() == 0) {
+            throw Refusal.conflict(
+                    "The setting is stored, but has no effect: approved mode and development mode erase keys at once.");
+        }
+        return new TokenChanged(
+                token.slot(),
+                token.label(),
+                "The " + token.name() + " will " + retention(days)
+                        + ". Keys that are already deleted keep their time.");
     }
 
     private TokenWording withValidPolicy(ApiCall<TokenApi.PolicyRequest> call) {

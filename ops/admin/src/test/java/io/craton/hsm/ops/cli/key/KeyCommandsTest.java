@@ -142,7 +142,7 @@ class KeyCommandsTest {
 
     @Test
     void warnsOnceBeforeRotatingAKeyThatApplicationsDecryptWith() {
-        ObjectHandle data = new ObjectHandle(Long.parseLong(keys.generate("aes", "data")));
+        ObjectHandle data = new ObjectHandle(Long.parseLong(keys.generateUnbound("data")));
         OperationSpec use = new OperationSpec(Mechanism.AES_ECB, MechanismParameters.None.NONE, data);
         keys.as("orders", 1, session -> new HsmRequest.Encrypt(session, use, Slice.of(new byte[16])));
 

@@ -409,20 +409,16 @@ class TokenBackupTest {
         done(restore(file, DEMO, WITH_PASSPHRASE));
 
         User after = new User(DEMO);
-        assertThat(after.change("copy", new KeyChange.SetLimits(limit(Optional.empty()))))
-                .isEqualTo(Outcome.refused(KeyRefusal.LIMIT_ON_COPY));
-        assertThat(after.change("orphan", new KeyChange.Edit(List.of(new KeyEdit.ApprovalRequired(true)), false)))
+        assertThat(after.change("sibling", new KeyChange.Edit(List.of(new KeyEdit.ApprovalRequired(true)), false)))
                 .isEqualTo(Outcome.refused(KeyRefusal.CANNOT_NEED_APPROVAL));
-
         value(after.sign("sibling"));
         value(after.change("orphan", new KeyChange.SetHold(KeyHold.OPERATOR, true)));
         assertThat(after.sign("sibling").isRefused(Fault.KEY_FUNCTION_NOT_PERMITTED))
                 .isTrue();
 
-        value(after.change("kept", new KeyChange.SetLimits(limit(Optional.empty()))));
-        value(after.ask(new HsmRequest.DestroyObject(after.session, after.key("kept"))));
-        assertThat(after.sign("copy").isRefused(Fault.KEY_FUNCTION_NOT_PERMITTED))
-                .isTrue();
+        value(after.sign("copy"));
+        value(after.change("kept", new KeyChange.Destroy(true)));
+        assertThat(keys.list(Map.of()).path("keys").findValuesAsText("name")).doesNotContain("kept", "copy");
     }
 
     @Test
@@ -474,7 +470,11 @@ class TokenBackupTest {
         User before = new User(DEMO);
         ObjectHandle key = before.key("key");
         for (int i = 0; i < 300; i++) {
-            value(before.ask(new HsmRequest.CopyObject(before.session, key, label("copy " + i))));
+            if (i % 100 == 0) {
+                keys.generate("generic-secret", "mac " + i);
+            }
+            value(before.ask(new HsmRequest.CopyObject(
+                    before.session, i < 200 ? before.key("mac " + i / 100 * 100) : key, label("copy " + i))));
         }
         Attributes stateful = StatefulScheme.named(KeyType.HSS, "H5/W2").orElseThrow().attributes().toBuilder()
                 .put(AttributeType.TOKEN, true)
@@ -482,13 +482,13 @@ class TokenBackupTest {
         value(before.ask(new HsmRequest.GenerateKeyPair(
                 before.session, Mechanism.HSS_KEY_PAIR_GEN, Template.of(Attributes.NONE), Template.of(stateful))));
         JsonNode backup = done(backUp(WITH_PASSPHRASE));
-        assertThat(backup.path("words").asText()).endsWith("has 302 objects. It omits 1 stateful private key.");
+        assertThat(backup.path("words").asText()).endsWith("has 305 objects. It omits 1 stateful private key.");
         byte[] file = file(backup);
         deleteToken();
 
         done(restore(file, SECOND, WITH_PASSPHRASE));
 
-        assertThat(value(admin.token(SECOND, deadline())).objects()).isEqualTo(302);
+        assertThat(value(admin.token(SECOND, deadline())).objects()).isEqualTo(305);
         value(new User(SECOND).sign("copy 299"));
     }
 

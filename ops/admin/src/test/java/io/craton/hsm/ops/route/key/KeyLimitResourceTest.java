@@ -3,14 +3,12 @@ package io.craton.hsm.ops.route.key;
 import static io.craton.hsm.ops.route.KeyFixture.done;
 import static io.craton.hsm.ops.route.KeyFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -25,7 +23,10 @@ import org.junit.jupiter.api.Test;
 
 class KeyLimitResourceTest {
     private final KeyFixture keys = new KeyFixture();
-    private final String key = keys.generate("rsa", "tls");
+    private final String key = done(keys.call(
+                    AdminOperation.KEY_GENERATE, "", Map.of("type", "rsa", "label", "tls", "usage", "sign,encrypt")))
+            .path("key")
+            .asText();
 
     @AfterEach
     void close() {
@@ -58,7 +59,7 @@ class KeyLimitResourceTest {
     }
 
     @Test
-    void refusesALimitOnACopyBeforeAnyoneApprovesItAndAcceptsOneOnItsNextVersion() {
+    void aLimitOnACopyIsTheLimitOfItsOriginal() {
         ObjectHandle original = new ObjectHandle(Long.parseLong(keys.generate("generic-secret", "mac")));
         Template label = Template.of(Attributes.builder()
                 .put(AttributeType.LABEL, KeyWording.utf8("copy"))
@@ -67,12 +68,9 @@ class KeyLimitResourceTest {
                 Refusal.valueOf(keys.ask(session -> new HsmRequest.CopyObject(session, original, label))));
         LimitRequest limit = new LimitRequest("sign", 3L, null, null, null);
 
-        assertThatThrownBy(() -> keys.approve(AdminOperation.KEY_LIMIT_SET, copy, limit))
-                .hasMessage(KeyRefusal.LIMIT_ON_COPY.text());
+        keys.approve(AdminOperation.KEY_LIMIT_SET, copy, limit).get();
 
-        done(keys.call(AdminOperation.KEY_ROTATE, copy, Map.of()));
-        keys.approve(AdminOperation.KEY_LIMIT_SET, keys.labelled("copy"), limit).get();
-        assertThat(done(keys.call(AdminOperation.KEY_LIMIT_SHOW, keys.labelled("copy"), Map.of()))
+        assertThat(done(keys.call(AdminOperation.KEY_LIMIT_SHOW, "mac", Map.of()))
                         .at("/limits/0/max")
                         .asLong())
                 .isEqualTo(3);

@@ -55,15 +55,22 @@ class KeyNamesTest {
     }
 
     @Test
-    void bindsAKeyToItsPurposeOnlyOnRequest() {
-        generate(Map.of("type", "aes", "bound", true));
-        generate(Map.of("type", "aes", "label", "open"));
+    void generatesKeysWithOnePurposeAndBindsThoseThatOnlyEncrypt() {
+        generate(Map.of("type", "aes"));
+        generate(Map.of("type", "aes", "label", "open", "bound", false));
+        generate(Map.of("type", "rsa-2048", "label", "signing"));
+        generate(Map.of("type", "rsa-2048", "label", "opening", "usage", "encrypt"));
 
         assertThat(keys.show("web").path("mechanisms"))
                 .extracting(JsonNode::asText)
-                .containsExactly("AES_GCM");
-        assertThat(keys.show("web").path("protection").toString()).contains("Allows only the mechanism AES_GCM.");
+                .containsExactly("AES_GCM", "AES_KEY_WRAP", "AES_KEY_WRAP_KWP");
+        assertThat(keys.show("opening").path("mechanisms"))
+                .extracting(JsonNode::asText)
+                .containsExactly("RSA_PKCS_OAEP");
         assertThat(keys.show("open").path("protection").toString()).contains("Allows every mechanism");
+        assertThat(keys.list(Map.of("search", "signing")).at("/keys/0/usages"))
+                .extracting(JsonNode::asText)
+                .containsExactly("sign", "verify");
     }
 
     @Test
@@ -187,7 +194,7 @@ class KeyNamesTest {
 
     @Test
     void warnsBeforeRotatingADecryptionKeyThatApplicationsUse() {
-        ObjectHandle data = new ObjectHandle(Long.parseLong(keys.generate("aes", "data")));
+        ObjectHandle data = new ObjectHandle(Long.parseLong(keys.generateUnbound("data")));
         keys.sign("shop", keys.generate("ec", "signing"), Mechanism.ECDSA, 1);
         assertThat(warning("data")).isEmpty();
 

@@ -396,8 +396,8 @@ class RotationTest {
     }
 
     @Test
-    void givesTheSuccessorTheSameLimits() {
-        String first = generate("limited", Attributes.builder().put(AttributeType.VENDOR_USAGE_LIMITS, text("sign=1")));
+    void countsALimitAcrossRotations() {
+        String first = generate("limited", Attributes.builder().put(AttributeType.VENDOR_USAGE_LIMITS, text("sign=2")));
         assertThat(mac(first).isDone()).isTrue();
 
         String second = rotate(first, Map.of());
@@ -607,7 +607,7 @@ class RotationTest {
     }
 
     @Test
-    void deactivatesTheOriginalOfARotatedCopy() {
+    void leavesTheOriginalOfARotatedCopyActive() {
         String original = keys.generate("generic-secret", "original");
         Attributes label =
                 Attributes.builder().put(AttributeType.LABEL, text("copy")).build();
@@ -616,20 +616,19 @@ class RotationTest {
 
         rotate(KeyWording.handle(copy), Map.of("overlap", "0"));
 
-        assertThat(mac(original)).isEqualTo(Outcome.refused(KeyRule.KEY_DEACTIVATED));
+        assertThat(mac(original).isDone()).isTrue();
     }
 
     @Test
     void keepsALimitThatWasSetWhileTheSuccessorWasStaged() {
         String first = keys.generate("generic-secret", "mac");
         String second = rotate(first, Map.of("stage", "true"));
-        keys.set(first, AttributeType.VENDOR_USAGE_LIMITS, "sign=5");
+        keys.set(first, AttributeType.VENDOR_USAGE_LIMITS, "sign=1");
 
-        assertThat(refusal(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()))
-                .contains("usage limits");
-
-        keys.set(second, AttributeType.VENDOR_USAGE_LIMITS, "sign=5");
         KeyFixture.done(keys.call(AdminOperation.KEY_ROTATION_COMPLETE, first, Map.of()));
+
+        assertThat(mac(second).isDone()).isTrue();
+        assertThat(mac(second)).isEqualTo(Outcome.refused(Fault.KEY_EXHAUSTED));
     }
 
     @Test

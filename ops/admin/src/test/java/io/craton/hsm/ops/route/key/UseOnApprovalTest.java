@@ -186,6 +186,27 @@ class UseOnApprovalTest {
         }
     }
 
+    @Test
+    void anApprovalCoversAModeWithoutAuthenticationOnlyIfItNamesThat() {
+        ObjectHandle cards = handle(keys.generateUnbound("cards"));
+        requireApproval(cards);
+        Application shop = new Application("shop", "encrypt,decrypt");
+        AccessTerms terms =
+                AccessTerms.inAdvance(List.of("encrypt", "decrypt"), 1, Duration.ofHours(1), List.of(), "one refund");
+        AccessTerms named = AccessTerms.inAdvance(List.of("encrypt"), 1, Duration.ofHours(1), List.of(), "old format")
+                .onlyWith("ckm_aes_ecb");
+        Supplier<Outcome<byte[]>> ecb = () ->
+                shop.ask(new HsmRequest.Encrypt(shop.session, use(Mechanism.AES_ECB, cards), Slice.of(new byte[32])));
+
+        approve(Refusal.valueOf(shop.ask(new HsmRequest.RequestAccess(shop.session, cards, Optional.empty(), terms)))
+                .id());
+        assertThat(ecb.get().reason(MissingApproval.class)).isPresent();
+
+        approve(Refusal.valueOf(shop.ask(new HsmRequest.RequestAccess(shop.session, cards, Optional.empty(), named)))
+                .id());
+        assertThat(Refusal.valueOf(ecb.get())).hasSize(32);
+    }
+
     private String approve(String request) {
         Stream.of("alice", "bob").forEach(name -> approvals.approve(request, new OperatorId("ldap", name)));
         return request;

@@ -29,7 +29,7 @@ public final class InventoryApi {
 
     /**
      * @param slot default: all slots
-     * @param policies with commas: {@code nist}, {@code post-quantum}, {@code cnsa-2}, {@code age}, {@code unused};
+     * @param policies with commas: {@code nist}, {@code post-quantum}, {@code cnsa-2}, {@code purpose}, {@code age}, {@code unused};
      *     default: all but {@code cnsa-2}
      * @param maxAgeDays default 730
      * @param unusedDays default 90

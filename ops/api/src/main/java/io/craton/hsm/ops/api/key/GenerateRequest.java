@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param label the name of the key, which no other key of the token may have
  * @param id hexadecimal; default: random
  * @param usage {@code sign}, {@code encrypt}, {@code wrap}, {@code derive} or {@code encapsulate}, or several with
- *     commas; the default depends on the type
+ *     commas; by default {@code encrypt} for AES and ChaCha20, and else the first that the type has
  * @param extractable whether the key may be wrapped and transferred; default false
  * @param validFrom the first day of use in UTC, as YYYY-MM-DD
  * @param validUntil the last day of use
  * @param tags for example {@code env=prod,team=shop}
- * @param bound whether the key allows only the mechanisms of its usage; default false
+ * @param bound whether the key allows only the mechanisms of its usage; by default, if its only usage is {@code encrypt}
  * @param limits the usage limits that it has from the start, for example {@code sign=1000,sign=10/day}
  * @param rotation the schedule that it has from the start; the request then needs the approvals of a schedule
  */

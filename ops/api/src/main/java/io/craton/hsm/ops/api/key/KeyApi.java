@@ -24,6 +24,12 @@ public final class KeyApi {
             new Endpoint<>(AdminOperation.KEY_TAG, TagChange.class, KeyChanged.class);
     public static final Endpoint<Deletion.Destroy, Deletion.Destroyed> DESTROY =
             new Endpoint<>(AdminOperation.KEY_DESTROY, Deletion.Destroy.class, Deletion.Destroyed.class);
+    public static final Endpoint<Deletion.Search, Deletion.DeletedList> LIST_DELETED =
+            new Endpoint<>(AdminOperation.KEY_LIST_DELETED, Deletion.Search.class, Deletion.DeletedList.class);
+    public static final Endpoint<Deletion.Undelete, KeyChanged> UNDELETE =
+            new Endpoint<>(AdminOperation.KEY_UNDELETE, Deletion.Undelete.class, KeyChanged.class);
+    public static final Endpoint<Empty, Deletion.Destroyed> PURGE =
+            new Endpoint<>(AdminOperation.KEY_PURGE, Empty.class, Deletion.Destroyed.class);
     public static final Endpoint<Deletion.Schedule, KeyChanged> SCHEDULE_DELETION =
             new Endpoint<>(AdminOperation.KEY_DELETION_SET, Deletion.Schedule.class, KeyChanged.class);
     public static final Endpoint<Empty, KeyChanged> CANCEL_DELETION =

@@ -36,6 +36,8 @@ public final class RepeatableChanges {
             AdminOperation.KEY_ROTATION_UNDO,
             AdminOperation.KEY_RENAME,
             AdminOperation.KEY_DESTROY,
+            AdminOperation.KEY_UNDELETE,
+            AdminOperation.KEY_PURGE,
             AdminOperation.OBJECT_DESTROY);
 
     private RepeatableChanges() {}

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param period how long the right lasts after the last approval, such as {@code 30m}; by default {@code 1h}
  * @param digests the SHA-256 of each message that may be signed, in hexadecimal and separated by commas; by default
  *     any data may be signed
+ * @param mechanism the only mechanism that the right allows, such as {@code AES_CBC_PAD}; without one, only authenticated
+ *     modes may encrypt and decrypt
  * @param reason for the approvers
  */
 public record TemporaryAccess(
@@ -20,5 +22,6 @@ public record TemporaryAccess(
         @Nullable Integer uses,
         @Nullable String period,
         @Nullable String digests,
+        @Nullable String mechanism,
         String reason)
         implements AuditedRequest {}

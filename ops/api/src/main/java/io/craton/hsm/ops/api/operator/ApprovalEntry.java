@@ -67,7 +67,7 @@ public record ApprovalEntry(
      *
      * @param key its name and token, for people
      * @param handle of the one version that may be used
-     * @param mechanism absent if any may be used
+     * @param mechanism absent for any signature, and any authenticated mode of encryption
      * @param digests of the data that may be signed; empty for any data
      * @param period how long the right lasts after the last approval, such as {@code 1h}
      * @param through the interface on which the request arrived
@@ -95,7 +95,7 @@ public record ApprovalEntry(
             facts.put("application", application);
             facts.put("key", key + ", handle " + handle);
             facts.put("operations", String.join(", ", operations));
-            facts.put("mechanism", Objects.requireNonNullElse(mechanism, "any"));
+            facts.put("mechanism", Objects.requireNonNullElse(mechanism, "any signature or authenticated mode"));
             facts.put("digests", digests.isEmpty() ? "any data" : String.join(", ", digests));
             facts.put("uses", Integer.toString(uses));
             facts.put("period", period + " after the last approval");

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.api.token;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,10 +53,16 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
      * @param keyPolicy {@code strict} or {@code compatible}
      * @param allow the token's exemptions
      * @param words both, for people
+     * @param keepDeletedDays for how long operators can bring back what is deleted; 0 if it is erased at once
      */
-    public record Policy(String keyPolicy, List<String> allow, String words) {
+    public record Policy(String keyPolicy, List<String> allow, String words, int keepDeletedDays) {
+        public String retentionInWords() {
+            return keepDeletedDays == 0 ? "erased at once" : "kept for " + Wording.count(keepDeletedDays, "day");
+        }
+
         public static Policy of(TokenPolicy policy) {
-            return new Policy(policy.keyPolicy().word(), policy.exemptionWords(), policy.words());
+            return new Policy(
+                    policy.keyPolicy().word(), policy.exemptionWords(), policy.words(), policy.keepDeletedDays());
         }
     }
 

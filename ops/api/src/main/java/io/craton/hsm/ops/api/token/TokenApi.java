@@ -42,6 +42,8 @@ public final class TokenApi {
             new Endpoint<>(AdminOperation.PIN_RESET, UserPinRequest.class, Empty.class);
     public static final Endpoint<SoPinRequest, Empty> CHANGE_SO_PIN =
             new Endpoint<>(AdminOperation.PIN_CHANGE_SO, SoPinRequest.class, Empty.class);
+    public static final Endpoint<RetentionRequest, TokenChanged> SET_RETENTION =
+            new Endpoint<>(AdminOperation.TOKEN_SET_RETENTION, RetentionRequest.class, TokenChanged.class);
     public static final Endpoint<PinPolicyRequest, TokenChanged> SET_PIN_POLICY =
             new Endpoint<>(AdminOperation.PIN_SET_POLICY, PinPolicyRequest.class, TokenChanged.class);
     public static final Endpoint<UnlockRequest, Empty> UNLOCK_PIN =
@@ -116,6 +118,9 @@ public final class TokenApi {
                     .toList();
         }
     }
+
+    /** @param days for how long operators can bring back what is deleted from now on; 0 to erase it at once */
+    public record RetentionRequest(Integer days) implements AuditedRequest {}
 
     /** @param minPinLength in bytes */
     public record PinPolicyRequest(Integer minPinLength) implements AuditedRequest {}

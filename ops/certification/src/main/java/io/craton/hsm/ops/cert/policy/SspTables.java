@@ -45,7 +45,7 @@ final class SspTables {
 
     private static final Zeroization DESTRUCTION = new Zeroization(
             "Destroy the object",
-            "C_DestroyObject; every node wipes its copy before the call returns",
+            "C_DestroyObject; every node wipes its copy before the call returns. In approved mode, nothing is kept for an undeletion",
             "Remains in the journal are sealed with the cluster key; private token objects also with the data key",
             "Yes");
     private static final Zeroization INITIALISATION = new Zeroization(

@@ -73,6 +73,13 @@ public final class AccessCommands {
         private List<String> digests = new ArrayList<>();
 
         @Option(
+                names = "--mechanism",
+                paramLabel = "NAME",
+                description =
+                        "Only allow this mechanism, such as AES_CBC_PAD (default: signatures and authenticated modes).")
+        private @Nullable String mechanism;
+
+        @Option(
                 names = "--reason",
                 required = true,
                 paramLabel = "TEXT",
@@ -82,7 +89,13 @@ public final class AccessCommands {
         @Override
         public Integer call() throws CliException {
             TemporaryAccess wanted = new TemporaryAccess(
-                    application, String.join(",", operations), uses, period, String.join(",", digests), reason);
+                    application,
+                    String.join(",", operations),
+                    uses,
+                    period,
+                    String.join(",", digests),
+                    mechanism,
+                    reason);
             return login.within(
                     client(),
                     (client, token) -> report(

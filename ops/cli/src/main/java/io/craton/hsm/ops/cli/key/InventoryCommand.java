@@ -49,7 +49,8 @@ final class InventoryCommand extends AdminCommand {
             names = "--policy",
             paramLabel = "POLICY",
             split = ",",
-            description = "The checks, with commas: nist, post-quantum, cnsa-2, age, unused (default: all but cnsa-2).")
+            description =
+                    "The checks, with commas: nist, post-quantum, cnsa-2, purpose, age, unused (default: all but cnsa-2).")
     private List<String> policies = new ArrayList<>();
 
     @Option(names = "--max-age-days", paramLabel = "N", description = "Report keys older than this (default: 730).")

@@ -27,8 +27,9 @@ final class KeyDeletionCommands {
     @Command(
             name = "destroy",
             description = {
-                "Delete a key version permanently, with its public key and certificates.",
+                "Delete a key version, with its public key, certificates and copies.",
                 "If the key has several versions, delete the current one last or use --all-versions.",
+                "To get it back, see 'key undelete'.",
                 "",
                 "Example:",
                 "  craton-admin key destroy --token payments old-signing --all-versions"
@@ -84,7 +85,7 @@ final class KeyDeletionCommands {
             String words = "the "
                     + Objects.requireNonNullElse(part.objectClass(), "object").replace('-', ' ') + " (object "
                     + part.object() + ") of the " + key.words() + ".";
-            confirmation.require(() -> "This permanently destroys " + words);
+            confirmation.require(() -> "This destroys " + words);
             return report(
                     key.client()
                             .call(
@@ -100,7 +101,7 @@ final class KeyDeletionCommands {
             name = "schedule",
             description = {
                 "Delete all versions of a key after a waiting period.",
-                "The key stays usable until then.",
+                "Until then, the key only decrypts and verifies.",
                 "",
                 "Example:",
                 "  craton-admin key deletion schedule --token payments old-signing --after 30d"
@@ -118,8 +119,9 @@ final class KeyDeletionCommands {
 
         @Override
         int run(SelectedKey key) throws CliException {
-            confirmation.require(() -> "All versions of the " + key.words() + " will be destroyed permanently in "
-                    + after + ", unless you cancel the deletion.");
+            confirmation.require(() ->
+                    "All versions of the " + key.words() + " stop signing and encrypting now, and will be destroyed in "
+                            + after + ", unless you cancel the deletion.");
             return report(key.call(KeyApi.SCHEDULE_DELETION, new Deletion.Schedule(after)), KeyChanged::words);
         }
     }

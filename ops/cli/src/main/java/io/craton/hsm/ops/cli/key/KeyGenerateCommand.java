@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
         name = "generate",
         description = {
             "Generate a key or key pair.",
-            "By default, the secret or private key is not extractable.",
+            "By default, the key has one usage and is not extractable.",
             "",
             "Example:",
             "  craton-admin key generate --token payments --type ec --label signing"
@@ -68,6 +68,11 @@ final class KeyGenerateCommand extends AdminCommand {
             names = "--bound",
             description = "Allow only the standard mechanisms for the key's purpose, such as AES-GCM for encrypt.")
     private boolean bound;
+
+    @Option(
+            names = "--unbound",
+            description = "Also allow modes such as AES-CBC. By default, a key for encrypt is bound.")
+    private boolean unbound;
 
     @Option(names = "--valid-from", paramLabel = "DATE", description = "First day of use in UTC, as YYYY-MM-DD.")
     private @Nullable String validFrom;
@@ -115,6 +120,9 @@ final class KeyGenerateCommand extends AdminCommand {
     @Override
     public Integer call() throws CliException {
         requireKnownType();
+        if (bound && unbound) {
+            throw new CliException(ExitCode.USAGE, "Give either --bound or --unbound.");
+        }
         GenerateRequest request = new GenerateRequest(
                 type,
                 label,
@@ -127,7 +135,7 @@ final class KeyGenerateCommand extends AdminCommand {
                 validFrom,
                 validUntil,
                 tags,
-                bound,
+                bound || unbound ? bound : null,
                 limits,
                 rotateEvery == null ? null : new Rotations.Schedule(rotateEvery, null, null, null));
         return login.within(client(), (client, token) -> {

@@ -9,6 +9,7 @@ import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,6 +57,13 @@ final class TokenPolicyCommand extends AdminCommand {
             description = "Minimum length of new PINs, 6 to 64. The current PINs stay valid.")
     private @Nullable Integer minPinLength;
 
+    @Option(
+            names = "--keep-deleted",
+            paramLabel = "DAYS",
+            description =
+                    "For how many days you can bring back a deleted key, 0 to 90. Less than 7 needs approval by default.")
+    private @Nullable Integer keepDeleted;
+
     static final class Exemptions implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -65,12 +73,23 @@ final class TokenPolicyCommand extends AdminCommand {
 
     @Override
     public Integer call() throws CliException {
-        // They are two operations, and one could wait for its approval after the other was made.
-        if ((minPinLength == null) == (keyPolicy == null && allow == null && forbid == null)) {
-            throw new CliException(ExitCode.USAGE, "specify either --min-pin-length, or --key-policy and exemptions");
+        // They are separate operations, and one could wait for its approval after the other was made.
+        boolean changesPolicy = keyPolicy != null || allow != null || forbid != null;
+        if (Stream.of(minPinLength != null, keepDeleted != null, changesPolicy)
+                        .filter(it -> it)
+                        .count()
+                != 1) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "specify either --min-pin-length, or --keep-deleted, or --key-policy and exemptions");
         }
         AdminClient client = client();
         int slot = token.slot(client);
+        if (keepDeleted != null) {
+            return report(
+                    client.call(TokenApi.SET_RETENTION, new TokenApi.RetentionRequest(keepDeleted), slot),
+                    TokenApi.TokenChanged::words);
+        }
         return report(
                 minPinLength == null
                         ? client.call(TokenApi.SET_POLICY, new TokenApi.PolicyRequest(keyPolicy, allow, forbid), slot)

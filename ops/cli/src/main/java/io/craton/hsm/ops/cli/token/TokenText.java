@@ -64,6 +64,7 @@ final class TokenText {
                                     ? "unattended: the cluster key opens its keys without a PIN"
                                     : "attended: only a PIN opens its private keys")
                     .row("policy", token.policy().words())
+                    .row("deleted keys", token.policy().retentionInWords())
                     .row("sessions", String.valueOf(token.sessions()))
                     .row("user PIN", token.userPin().words())
                     .row("SO PIN", token.soPin().words());

@@ -67,6 +67,7 @@ class KeyPagesTest {
         PageWriter writer = new PageWriter(keys.node(), "test", Assets.load());
         new KeyPages(keys.api, writer).addTo(routes);
         new KeyForms(keys.api, writer).addTo(routes);
+        new DeletedKeyPages(keys.api, writer).addTo(routes);
         new TransferPages(keys.api, writer).addTo(routes);
         new InventoryPages(keys.api, writer).addTo(routes);
     }
@@ -511,9 +512,23 @@ class KeyPagesTest {
     }
 
     @Test
+    void listsADeletedKeyAndBringsItBack() {
+        String key = keys.generate("ec", "<gone>");
+        KeyFixture.done(keys.call(KeyApi.DESTROY.operation(), key, Map.of()));
+        assertThat(page("/slots/{slot}/deleted-keys", "", Map.of()))
+                .contains("&lt;gone&gt;", "/deleted-keys/" + key + "/undelete");
+
+        assertThat(post("/slots/{slot}/deleted-keys/{key}/undelete", "0", key, "label="))
+                .isInstanceOf(FormResult.Done.class);
+
+        assertThat(keys.labelled("<gone>")).isEqualTo(key);
+        assertThat(page("/slots/{slot}/deleted-keys", "", Map.of())).doesNotContain("gone");
+    }
+
+    @Test
     void warnsBeforeADecryptionKeyIsRotated() {
         Map<String, String> view = Map.of("view", "versions");
-        String key = keys.generate("aes", "data");
+        String key = keys.generateUnbound("data");
         keys.as(
                 "orders",
                 1,

@@ -45,22 +45,21 @@ class UsageLimitsIT {
         client.create("forbidden", "sign=0");
         assertThat(client.run("n2", "sign", "forbidden", 1)).isEmpty();
 
-        aLimitBelongsOnTheOriginalAndStopsItsCopies(cluster, client);
+        aCopyCountsWithItsOriginal(cluster, client);
     }
 
-    private void aLimitBelongsOnTheOriginalAndStopsItsCopies(TestCluster cluster, LimitClient client)
-            throws IOException {
+    private void aCopyCountsWithItsOriginal(TestCluster cluster, LimitClient client) throws IOException {
         AdminProgram admin = AdminProgram.demo(cluster, directory);
         String inToken = " --token " + cluster.token() + " --pin-file " + cluster.pinFile();
-        String limit = " --operation sign --total 100" + inToken;
+        String limit = " --operation sign --total 2" + inToken;
         client.create("original", "");
         client.run("n1", "copy", "original", "copy");
 
-        assertThat(admin.run("key limit set copy" + limit).err()).contains("This key is a copy");
-        assertThat(client.sign("n2", "copy", 1)).isOne();
+        admin.done("key limit set copy" + limit);
 
-        admin.done("key limit set original" + limit);
-        assertThat(client.sign("n2", "copy", 1)).isZero();
-        assertThat(client.sign("n2", "original", 1)).isOne();
+        assertThat(client.sign("n2", "copy", 1)).isOne();
+        assertThat(client.sign("n2", "original", 5)).isOne();
+        // A key that is used up would raise an alert on the shared cluster.
+        admin.done("key destroy original --yes" + inToken);
     }
 }

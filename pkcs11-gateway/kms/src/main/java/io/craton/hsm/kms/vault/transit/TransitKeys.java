@@ -7,6 +7,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyExpectation;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyTarget;
@@ -87,14 +88,12 @@ public final class TransitKeys {
 
     private static Reply list(VaultCall call) {
         ListedNames names = new ListedNames();
-        boolean isComplete = call.keys().list("", key -> {
+        call.keys().forEach(KeyGroup.KEYS, key -> {
             if (key.main().isKey() && !key.name().isEmpty() && !key.name().equals(WrappingKey.LABEL)) {
                 names.add(key.name());
             }
         });
-        if (!isComplete) {
-            call.warn("The token has more keys than one list can show.");
-        }
+
         return Reply.keys(call.parameters(), names.sorted(), Map.of());
     }
 

@@ -10,6 +10,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
@@ -82,7 +83,7 @@ class TransitCryptographyTest {
     void rewrapsWithTheCurrentOrAChosenVersion() {
         Key key = generate("k", "aes");
         String first = post("encrypt/k", "{'plaintext':'%s'}", HELLO).text("ciphertext");
-        keys.rotation().rotate(key, Duration.ofDays(1), Staging.NEVER);
+        keys.rotation().rotate(key, Overlap.of(Duration.ofDays(1)), Staging.NEVER);
 
         String second = post("rewrap/k", "{'ciphertext':'%s'}", first).text("ciphertext");
 

@@ -73,6 +73,8 @@ public record KeyCommandSender(TokenClient tokens, SessionService sessions) {
             case KeyChange.DestroyIfDue _, KeyChange.RepeatState _, KeyChange.RepeatEdit _ ->
                 principal.equals(Principal.NODE);
             case KeyChange.SetState _, KeyChange.SetLimits _ -> mayAsk;
+            case KeyChange.OfDeleted _ -> principal instanceof Principal.Operator;
+            case KeyChange.Destroy change -> isUser && !change.erases();
             case KeyChange.SetHold change -> change.hold() == KeyHold.OPERATOR ? !isApplication : mayAsk;
             case KeyChange.Edit change when concernsApproval(change) -> mayChangeApproval(principal, change);
             case KeyChange.Edit change ->

@@ -103,6 +103,9 @@ public final class KeyRequestHandler {
             case KeyRequest.Search it -> search(call, scope, new KeyQuestion.Search(it.term(), it.after()), false);
             case KeyRequest.LookUp it ->
                 search(call, scope, new KeyQuestion.Search(it.term(), FoundObjects.START), true);
+            case KeyRequest.ListDeleted it ->
+                ask(call, scope, new KeyQuestion.ListDeleted(it.name(), it.after()), KeyQuestion.DeletedListed.class)
+                        .map(KeyQuestion.DeletedListed::page);
             case KeyRequest.ReadState it -> state(call, scope, it.key());
             case KeyRequest.ReadLimits it -> limits(call, scope, it.part());
             case KeyRequest.ListDue it ->
@@ -127,7 +130,8 @@ public final class KeyRequestHandler {
         if (request.labelPart().length() > MAX_TEXT) {
             return Outcome.refused(Fault.ARGUMENTS_BAD);
         }
-        KeyQuestion question = new KeyQuestion.ListPage(request.labelPart(), request.after(), request.limit());
+        KeyQuestion question =
+                new KeyQuestion.ListPage(request.group(), request.labelPart(), request.after(), request.limit());
         return ask(call, request.scope(), question, KeyQuestion.Listed.class).map(KeyQuestion.Listed::page);
     }
 

@@ -37,6 +37,7 @@ import io.craton.hsm.core.session.SessionLimits;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.usage.KeyUser;
+import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.custody.KeyMaterial;
 import java.util.ArrayList;
@@ -300,7 +301,8 @@ public final class ObjectService {
                 sessions.cause(call),
                 session,
                 handle,
-                KeyUser.of(call.principal().caller()).isOperator());
+                new UserAndTime(
+                        KeyUser.of(call.names().caller()), access.states().nowMillis()));
     }
 
     private Outcome<Outcome.Unit> destroyGranted(

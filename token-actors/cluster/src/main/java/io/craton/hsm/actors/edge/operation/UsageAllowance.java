@@ -53,11 +53,20 @@ final class UsageAllowance {
     }
 
     synchronized boolean take(EdgeObject key, long units) {
-        return askedFor == key && held.take(units, System.nanoTime());
+        return isFor(key) && held.take(units, System.nanoTime());
     }
 
     synchronized boolean has(EdgeObject key, long units) {
-        return askedFor == key && held.has(units, System.nanoTime());
+        return isFor(key) && held.has(units, System.nanoTime());
+    }
+
+    /** The versions and copies of a key share its blocks. A change of its limits drops them all. */
+    private boolean isFor(EdgeObject key) {
+        return askedFor == key
+                || (askedFor != null
+                        && askedFor.isLive()
+                        && key.isLive()
+                        && askedFor.limits().equals(key.limits()));
     }
 
     /** Registers a waiting call, which must {@link #leave}. Returns false if it needs a new allowance. */
@@ -80,7 +89,7 @@ final class UsageAllowance {
         if (asked.isDone()) {
             ask(key, waiting, units);
         }
-        if (askedFor == key && askedUnits <= units) {
+        if (isFor(key) && askedUnits <= units) {
             return Optional.of(asked);
         }
         // A refusal for an earlier version of the key, or for a larger operation, says nothing about this one.

@@ -95,8 +95,8 @@ public final class UsageBudget {
             }
             return counters(key, operation, use, bytes).stream()
                     .filter(it -> !paid.contains(it))
-                    .<UseReservation>map(
-                            it -> new Uses(call, new Counted(slot, handle, it), key, it.units(bytes), paid::add))
+                    .<UseReservation>map(it -> new Uses(
+                            call, new Counted(slot, key.countedAs(handle), it), key, it.units(bytes), paid::add))
                     .toList();
         }
 
@@ -226,7 +226,7 @@ public final class UsageBudget {
         }
         long before = operation.countedBytes().getAndAdd(bytes);
         long units = counter.units(before + bytes) - counter.units(before);
-        Counted counted = new Counted(slot, operation.use().key(), counter);
+        Counted counted = new Counted(slot, key.countedAs(operation.use().key()), counter);
         return units == 0 ? List.of() : List.of(new Uses(call, counted, key, units, _ -> {}));
     }
 

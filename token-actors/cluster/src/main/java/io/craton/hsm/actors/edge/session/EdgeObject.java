@@ -49,7 +49,9 @@ public final class EdgeObject implements AutoCloseable {
     private final boolean isDeletionProtected;
     private final Pace pace;
     private final KeyValidity validity;
-    private final List<ObjectHandle> originals;
+    private final Optional<ObjectHandle> source;
+    private final Optional<ObjectHandle> limitHolder;
+    private final boolean isCopy;
     private final List<ObjectHandle> holders;
     private final boolean isAlwaysActive;
     private final KeyLimits limits;
@@ -63,7 +65,16 @@ public final class EdgeObject implements AutoCloseable {
 
     public EdgeObject(
             SlotId slot, Octets uid, Attributes attributes, Optional<SealedMaterial> sealedMaterial, Sealer sealer) {
-        this(slot, uid, attributes, VersionConstraints.NONE, false, List.of(), sealedMaterial, sealer);
+        this(
+                slot,
+                uid,
+                attributes,
+                VersionConstraints.NONE,
+                false,
+                Optional.empty(),
+                List.of(),
+                sealedMaterial,
+                sealer);
     }
 
     public EdgeObject(
@@ -72,6 +83,7 @@ public final class EdgeObject implements AutoCloseable {
             Attributes attributes,
             VersionConstraints constraints,
             boolean isDeletionProtected,
+            Optional<ObjectHandle> limitHolder,
             List<ObjectHandle> holders,
             Optional<SealedMaterial> sealedMaterial,
             Sealer sealer) {
@@ -85,8 +97,10 @@ public final class EdgeObject implements AutoCloseable {
         this.context = SealContext.of(slot, uid, true);
         this.needsPinPerUse = attributes.flag(AttributeType.ALWAYS_AUTHENTICATE);
         this.validity = KeyValidity.of(attributes).with(constraints);
-        this.originals = KeyCopies.originals(attributes);
-        this.isAlwaysActive = validity.equals(KeyValidity.UNRESTRICTED) && originals.isEmpty();
+        this.isCopy = KeyCopies.source(attributes).isPresent();
+        this.source = KeyCopies.source(attributes).filter(_ -> !attributes.flag(AttributeType.TOKEN));
+        this.limitHolder = limitHolder.filter(_ -> KeyLimits.areOn(attributes));
+        this.isAlwaysActive = validity.equals(KeyValidity.UNRESTRICTED) && source.isEmpty();
         this.limits = KeyLimits.of(attributes);
         this.footprint = Footprint.of(attributes, sealedMaterial);
     }
@@ -117,17 +131,26 @@ public final class EdgeObject implements AutoCloseable {
         return known;
     }
 
-    /** The dates, the recorded state and the constraints of this object alone; see {@link KeyStateGate}. */
+    /** The dates, the recorded state and the constraints, without those of a {@link #source}. */
     KeyValidity validity() {
         return validity;
     }
 
-    /** The token keys that this key was copied from. */
-    List<ObjectHandle> originals() {
-        return originals;
+    /** The token key that this session object is a copy of. */
+    Optional<ObjectHandle> source() {
+        return source;
     }
 
-    /** Whether the object has no dates, no recorded state, no constraints and no originals. */
+    boolean isCopy() {
+        return isCopy;
+    }
+
+    /** The object under whose limits this one counts, given its own handle. */
+    public ObjectHandle countedAs(ObjectHandle own) {
+        return limitHolder.orElse(own);
+    }
+
+    /** Whether the object has no dates, no recorded state, no constraints and no source. */
     boolean isAlwaysActive() {
         return isAlwaysActive;
     }
@@ -156,7 +179,7 @@ public final class EdgeObject implements AutoCloseable {
         return needsApproval(validity);
     }
 
-    /** @param known includes the states of the originals of a copy */
+    /** @param known includes the state of the source */
     boolean needsApproval(KeyValidity known) {
         return known.constraints().needsApproval() && holdsKeyMaterial();
     }

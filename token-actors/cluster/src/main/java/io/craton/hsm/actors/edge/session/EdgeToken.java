@@ -47,7 +47,7 @@ public final class EdgeToken {
      */
     private final Map<ApplicationId, Role> logins = new ConcurrentHashMap<>();
 
-    /** The recorded states of the keys that copies were made from. */
+    /** The states of the token keys that session objects are copies of. */
     private final FifoCache<ObjectHandle, KeyStateGate.Original> originals = new FifoCache<>(MAX_ORIGINALS);
 
     /** What the applications that are logged in have found by name. Changed only under the lock of this. */
@@ -79,6 +79,9 @@ public final class EdgeToken {
     /** The number of the session with which {@link #device} was learned. Guarded by this. */
     private long newestSession;
 
+    /** When it was learned. Guarded by this. */
+    private long learnedNanos = System.nanoTime();
+
     /** Identifies a grant to the leader that issued it. */
     public record Grant(long term, long number) {}
 
@@ -105,9 +108,13 @@ public final class EdgeToken {
         return device;
     }
 
-    /** Call it before the session can be used. A late reply about a former token has a lower session number. */
-    synchronized void noteDevice(SessionHandle session, Optional<DeviceBinding> ofToken) {
-        if (session.counter() > newestSession) {
+    /**
+     * Call it before the session can be used. Of overlapping requests, the one about a former token has the lower session
+     * number. A request that began after the last answer is newer whatever its number, which a restore moves.
+     */
+    synchronized void noteDevice(SessionHandle session, Optional<DeviceBinding> ofToken, long askedNanos) {
+        if (askedNanos - learnedNanos > 0 || session.counter() > newestSession) {
+            learnedNanos = System.nanoTime();
             newestSession = session.counter();
             device = ofToken;
         }
@@ -225,6 +232,7 @@ public final class EdgeToken {
                 && known.isAs(reply.uid(), reply.attributes())
                 && known.validity().constraints().equals(reply.constraints())
                 && known.isDeletionProtected() == reply.isDeletionProtected()
+                && (known.limits().isEmpty() || known.countedAs(reply.object()).equals(reply.limitHolder()))
                 && known.holders().equals(reply.holders())) {
             // The same key under a new lease: running operations continue.
             return;
@@ -235,6 +243,7 @@ public final class EdgeToken {
                 reply.attributes(),
                 reply.constraints(),
                 reply.isDeletionProtected(),
+                Optional.of(reply.limitHolder()),
                 reply.holders(),
                 reply.material(),
                 transit);

@@ -3,7 +3,6 @@ package io.craton.hsm.actors.edge.session;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.token.TokenClient;
-import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -29,15 +28,17 @@ import java.util.Optional;
 
 /**
  * Decides whether the state and the constraints of a key allow a use. The recorded state arrives with the leased object, so a change of
- * state is revoked like any other change of the object. The states of the originals of a copy are leased separately.
+ * state is revoked like any other change of the object. A session object that is a copy also follows the state of its source, which is leased separately.
  * Thread-safe.
  */
 public final class KeyStateGate {
     /** A node that has just started needs one round trip to learn the cluster time, and repeats a failed one. */
     private static final Duration START_WAIT = Duration.ofSeconds(2);
 
-    /** What a copy needs to know about a key that it descends from. */
-    record Original(KeyValidity validity, boolean isLimited) {}
+    /** What a session object needs to know about the token key that it is a copy of. */
+    record Original(KeyValidity validity, boolean isLimited) {
+        static final Original NONE = new Original(KeyValidity.UNRESTRICTED, false);
+    }
 
     private final TokenClient tokens;
     private final List<EdgeToken> leases;
@@ -72,10 +73,8 @@ public final class KeyStateGate {
                     call.names().noteState(validity.stateAt(now));
                     UseEffects effects = UseTable.effects(
                             key.attributes(), operation, use.mechanism(), use.parameters(), inputBytes);
-                    var constraints = validity.constraints();
-                    return Outcome.enforce(validity.checkUse(key.attributes(), operation, effects, now)
-                            .or(() -> constraints.checkUse(use.constrainedAs(operation), now))
-                            .or(() -> constraints.checkEffects(effects.needPermission(key.attributes()), now)));
+                    return Outcome.enforce(
+                            validity.verdict(key.attributes(), use.constrainedAs(operation), effects, now));
                 });
     }
 
@@ -105,48 +104,40 @@ public final class KeyStateGate {
                 });
     }
 
-    /** Whether the state, the constraints and the originals of a key or data object allow reading its value now. */
+    /** Whether the state, the constraints and the source of a key or data object allow reading its value now. */
     public Outcome<Boolean> revealsValue(Call call, SlotId slot, EdgeObject object) {
-        if (object.originals().isEmpty() && object.validity().alwaysRevealsValue()) {
+        if (object.source().isEmpty() && object.validity().alwaysRevealsValue()) {
             return Outcome.done(!object.needsApproval());
         }
-        Outcome<Boolean> reveals = validity(call, slot, object)
-                .map(validity -> validity.revealsValueAt(time.millis()) && !object.needsApproval(validity));
-        for (ObjectHandle original : object.originals()) {
-            reveals = reveals.flatMap(may -> original(call, slot, original).map(it -> may && !it.isLimited()));
-        }
-        return reveals;
+        return validity(call, slot, object)
+                .map(validity -> validity.revealsValueAt(time.millis()) && !object.needsApproval(validity))
+                .flatMap(may -> original(call, slot, object).map(it -> may && !it.isLimited()));
     }
 
-    /** The uses of a copy would escape the limits and the approvals that its original has demanded since. */
+    /** An approval names the original and not its copy, and nothing counts the uses of a session object. */
     private Outcome<Outcome.Unit> withoutLimitedOriginal(Call call, SlotId slot, EdgeObject key, KeyRule rule) {
-        Outcome<Outcome.Unit> all = Outcome.OK;
-        for (ObjectHandle original : key.originals()) {
-            all = all.flatMap(_ -> original(call, slot, original))
-                    .flatMap(it -> key.needsApproval(it.validity())
-                            ? Outcome.refused(KeyRule.KEY_NEEDS_APPROVAL)
-                            : Outcome.enforce(it.isLimited() ? Optional.of(rule) : Optional.empty()));
-        }
-        return all;
+        return original(call, slot, key)
+                .flatMap(it -> key.isCopy() && key.needsApproval(key.validity().and(it.validity()))
+                        ? Outcome.refused(KeyRule.KEY_NEEDS_APPROVAL)
+                        : Outcome.enforce(Optional.of(rule).filter(_ -> it.isLimited())));
+    }
+
+    /** The cluster time. */
+    public long nowMillis() {
+        return time.millis();
     }
 
     public Outcome<KeyState> state(Call call, SlotId slot, EdgeObject key) {
         return validity(call, slot, key).map(validity -> validity.stateAt(time.millis()));
     }
 
-    /** The attributes of the object, with the recorded states of its originals. */
+    /** The attributes of the object, with the state of its source. */
     public Outcome<Attributes> attributes(Call call, SlotId slot, EdgeObject object) {
-        Outcome<Attributes> all = Outcome.done(object.attributes());
-        for (ObjectHandle original : object.originals()) {
-            all = all.flatMap(known ->
-                    original(call, slot, original).map(it -> it.validity().addedTo(known)));
-        }
-        return all;
+        return original(call, slot, object).map(it -> it.validity().addedTo(object.attributes()));
     }
 
     /**
-     * Lets the token record that the value of a key is about to be put into another object. Its statements need that,
-     * and it never forgets the state of a destroyed key that was copied.
+     * Lets the token record that the value of a key is about to be put into another object. Its statements need that.
      */
     public Outcome<Outcome.Unit> announceCopy(Call call, SlotId slot, ObjectHandle handle, Attributes key) {
         if (handle.isSessionObject() || !isKey(key)) {
@@ -168,43 +159,43 @@ public final class KeyStateGate {
     }
 
     /**
-     * The attributes to store for a copy. A copy of a session key inherits the originals of that key. If there are none,
-     * a token copy gets an empty list of them, which still shows that it is a copy.
+     * The attributes to store for a copy. A copy of a session key has the source of that key, or is only marked as a copy.
      */
     public Outcome<Attributes> copied(
             Call call, SlotId slot, ObjectHandle source, EdgeObject original, Attributes copy) {
         // The copy of a data object does not follow its original, so copying one is reading it.
         Outcome<Boolean> isAllowed = copy.objectClass().equals(Optional.of(ObjectClass.DATA))
                 ? revealsValue(call, slot, original)
-                : validity(call, slot, original)
-                        .map(it -> !original.validity().isDisabled() && !original.needsApproval(it));
-        return isAllowed.flatMap(it -> it ? linked(source, copy) : Outcome.refused(Fault.ACTION_PROHIBITED));
+                : validity(call, slot, original).map(it -> !it.isDisabled() && !original.needsApproval(it));
+        return isAllowed.flatMap(
+                it -> it ? Outcome.done(linked(source, copy)) : Outcome.refused(Fault.ACTION_PROHIBITED));
     }
 
-    private static Outcome<Attributes> linked(ObjectHandle source, Attributes copy) {
-        if (source.isSessionObject()
-                && copy.flag(AttributeType.TOKEN)
-                && holdsKeyMaterial(copy)
-                && !copy.has(AttributeType.VENDOR_COPY_OF)) {
-            return Outcome.done(copy.toBuilder()
-                    .put(AttributeType.VENDOR_COPY_OF, Octets.EMPTY)
-                    .build());
+    private static Attributes linked(ObjectHandle source, Attributes copy) {
+        if (!source.isSessionObject()) {
+            return isKey(copy) ? KeyCopies.linked(copy, source) : copy;
         }
-        return !source.isSessionObject() && isKey(copy) ? KeyCopies.linked(copy, source) : Outcome.done(copy);
+        boolean isUnmarked =
+                copy.flag(AttributeType.TOKEN) && holdsKeyMaterial(copy) && !copy.has(AttributeType.VENDOR_COPY_OF);
+        return isUnmarked ? KeyCopies.unlinked(copy) : copy;
     }
 
     private Outcome<KeyValidity> validity(Call call, SlotId slot, EdgeObject key) {
-        Outcome<KeyValidity> all = Outcome.done(key.validity());
-        for (ObjectHandle original : key.originals()) {
-            all = all.flatMap(known -> original(call, slot, original).map(it -> known.and(it.validity())));
-        }
-        return all.flatMap(known ->
-                !known.dependsOnTime() || awaitTime(call) ? Outcome.done(known) : Outcome.refused(Fault.NO_MAJORITY));
+        return original(call, slot, key)
+                .map(it ->
+                        key.source().isEmpty() ? key.validity() : key.validity().and(it.validity()))
+                .flatMap(known -> !known.dependsOnTime() || awaitTime(call)
+                        ? Outcome.done(known)
+                        : Outcome.refused(Fault.NO_MAJORITY));
     }
 
     private boolean awaitTime(Call call) {
         return time.isAgreed()
                 || time.awaitAgreed(Duration.ofNanos(Math.min(START_WAIT.toNanos(), call.remainingNanos())));
+    }
+
+    private Outcome<Original> original(Call call, SlotId slot, EdgeObject copy) {
+        return copy.source().map(key -> original(call, slot, key)).orElseGet(() -> Outcome.done(Original.NONE));
     }
 
     private Outcome<Original> original(Call call, SlotId slot, ObjectHandle key) {
@@ -227,17 +218,13 @@ public final class KeyStateGate {
         }
     }
 
-    /**
-     * Makes the validity of a resolved copy depend on the states of its originals, so that a result is discarded if one
-     * of them changes meanwhile.
-     */
+    /** Makes a resolved session object depend on the state of its source, so that a result is discarded if that changes meanwhile. */
     Outcome<ObjectResolver.Resolved> following(Call call, SlotId slot, ObjectResolver.Resolved copy) {
-        Outcome<ObjectResolver.Resolved> all = Outcome.done(copy);
-        for (ObjectHandle key : copy.object().originals()) {
-            all = all.flatMap(inner -> original(call, slot, key)
-                    .map(seen -> new ResolvedCopy(inner, leases.get(slot.value()), key, seen)));
+        ObjectHandle key = copy.object().source().orElse(null);
+        if (key == null) {
+            return Outcome.done(copy);
         }
-        return all;
+        return original(call, slot, key).map(seen -> new ResolvedCopy(copy, leases.get(slot.value()), key, seen));
     }
 
     private record ResolvedCopy(ObjectResolver.Resolved copy, EdgeToken token, ObjectHandle original, Original seen)

@@ -189,7 +189,8 @@ public final class ObjectResolver {
         Outcome<Resolved> opened =
                 handle.isSessionObject() ? sessionObject(call, session, handle) : tokenObject(call, session, handle);
         if (opened instanceof Outcome.Done<Resolved>(Resolved resolved)) {
-            call.names().note(handle, resolved.object().name());
+            call.names()
+                    .note(handle, resolved.object().name(), resolved.object().source());
             if (!handle.isSessionObject()
                     && !call.policy().seesAllObjects(session.handle().slot())) {
                 return grants.isVisible(call, session, resolved.object())

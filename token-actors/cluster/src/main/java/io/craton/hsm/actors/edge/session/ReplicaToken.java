@@ -7,7 +7,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.token.ObjectReader;
 import io.craton.hsm.core.token.StoredObject;
@@ -50,7 +50,9 @@ public final class ReplicaToken implements AutoCloseable {
     private record PublicIndex(TokenState state) implements ObjectReader {
         @Override
         public Optional<Attributes> read(StoredObject object) {
-            return Optional.empty();
+            return Optional.of(object)
+                    .filter(it -> !it.isPrivate())
+                    .map(it -> AttributesCodec.decode(it.attributes().toByteArray()));
         }
 
         @Override
@@ -128,19 +130,13 @@ public final class ReplicaToken implements AutoCloseable {
         return new EdgeObject(
                 state.slot(),
                 stored.uid(),
-                shown(stored, own),
-                state.lifecycles().states().constraintsWithOriginals(stored.handle(), own),
+                keys.effective(new Key.Part(stored.handle(), own)),
+                keys.constraintsOf(stored.handle()),
                 state.lifecycles().states().of(stored.handle()).constraints().protectFromDeletion(),
+                Optional.of(state.lifecycles().limitHolderOf(stored.handle())),
                 keys.holdersOf(stored.handle()),
                 stored.material(),
                 sealer);
-    }
-
-    private Attributes shown(StoredObject stored, Attributes own) {
-        Attributes withState = state.lifecycles().states().overlayWithOriginals(stored.handle(), own);
-        Attributes withoutLinks =
-                withState.toBuilder().remove(AttributeType.VENDOR_COPY_OF).build();
-        return state.lifecycles().limits().shown(stored.handle(), withoutLinks);
     }
 
     @Override

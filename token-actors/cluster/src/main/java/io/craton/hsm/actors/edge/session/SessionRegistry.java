@@ -314,6 +314,7 @@ public final class SessionRegistry {
                 .of(application)
                 .filter(known -> known.name().equals(residency) && known.knowsAll(handle.slot(), call.moves()))
                 .isEmpty();
+        long askedNanos = System.nanoTime();
         Outcome<TokenReply.Attached> asked = tokens.ask(
                 call,
                 handle.slot(),
@@ -323,7 +324,7 @@ public final class SessionRegistry {
             residencies.happened(application, new Event.Unconfirmed(residency, handle, hasEnded));
             return asked.asRefusal();
         }
-        token(handle.slot()).noteDevice(handle, attached.device());
+        token(handle.slot()).noteDevice(handle, attached.device(), askedNanos);
         token(handle.slot()).store(application, attached.facts());
         Event confirmed =
                 new Event.Confirmed(residency, handle, attached.facts().readWrite(), call.moves(), attached.sessions());

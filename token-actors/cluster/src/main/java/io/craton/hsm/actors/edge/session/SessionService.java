@@ -198,11 +198,12 @@ public final class SessionService {
         ApplicationId application = call.application();
         String residency = residencies.asking(application, slot);
         TokenCommand open = new TokenCommand.OpenSession(cause(call), readWrite, residency);
+        long askedNanos = System.nanoTime();
         TokenClient.Reply<TokenReply.Answer> reply =
                 tokens.exchange(call, slot, replyTo -> new TokenMessage.Change(open, replyTo));
         return switch (reply.outcome().map(TokenReply.Answer::result)) {
             case Outcome.Done<Result>(Result.Session(SessionHandle handle)) -> {
-                registry.token(slot).noteDevice(handle, reply.device());
+                registry.token(slot).noteDevice(handle, reply.device(), askedNanos);
                 residencies.happened(
                         application, new Event.Opened(residency, handle, call.request(), readWrite, call.moves()));
                 yield Outcome.done(handle);

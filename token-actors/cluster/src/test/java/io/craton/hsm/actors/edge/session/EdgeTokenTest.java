@@ -7,12 +7,15 @@ import io.craton.hsm.actors.memory.NodeMemory;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
+import io.craton.hsm.core.device.Arrangement;
+import io.craton.hsm.core.device.DeviceBinding;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.Peer;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
+import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeySelector;
@@ -248,6 +251,7 @@ class EdgeTokenTest {
                                 Attributes.NONE,
                                 VersionConstraints.NONE,
                                 false,
+                                object,
                                 Optional.empty(),
                                 List.of(),
                                 Optional.of(Role.USER),
@@ -257,5 +261,17 @@ class EdgeTokenTest {
                         List.of(-name),
                         validMillis),
                 System.nanoTime());
+    }
+
+    @Test
+    void learnsTheDeviceOfANewTokenAlthoughARestoreHasLoweredTheSessionNumbers() {
+        Optional<DeviceBinding> device = Optional.of(new DeviceBinding("hsm", Arrangement.SINGLE));
+        long beforeBoth = System.nanoTime();
+        token.noteDevice(SessionHandle.of(token.slot(), 900), Optional.empty(), beforeBoth);
+
+        token.noteDevice(SessionHandle.of(token.slot(), 5), device, System.nanoTime() + 1);
+        token.noteDevice(SessionHandle.of(token.slot(), 4), Optional.empty(), beforeBoth);
+
+        assertThat(token.device()).isEqualTo(device);
     }
 }

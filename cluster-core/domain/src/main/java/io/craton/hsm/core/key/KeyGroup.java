@@ -1,0 +1,60 @@
+package io.craton.hsm.core.key;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Grant;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.AttributeValue;
+import io.craton.hsm.core.object.NameKind;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.SearchDigests;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The keys that a list looks at. The token's index finds them, so other keys cost nothing. A group can have more keys
+ * than its name says, so the caller still checks each.
+ *
+ * @param terms a key belongs to the group if one of its objects has one of these {@link SearchDigests}; empty for all keys
+ */
+public record KeyGroup(List<Long> terms) {
+    public static final KeyGroup ALL = new KeyGroup(List.of());
+
+    /** Without secrets and placeholders. */
+    public static final KeyGroup KEYS = of(ObjectClass.SECRET_KEY, ObjectClass.PRIVATE_KEY, ObjectClass.PUBLIC_KEY);
+
+    private static final int MAX_LABELS = 64;
+
+    public KeyGroup {
+        terms = List.copyOf(terms);
+    }
+
+    public static KeyGroup of(ObjectClass... classes) {
+        return new KeyGroup(Stream.of(classes).map(SearchDigests::ofClass).toList());
+    }
+
+    /** The secrets whose names begin with this text. */
+    public static KeyGroup secretsIn(String prefix) {
+        List<Long> folders = SearchDigests.ofFolders(Octets.wrap(prefix.getBytes(StandardCharsets.UTF_8)));
+        return folders.isEmpty() ? of(ObjectClass.DATA) : new KeyGroup(List.of(folders.getLast()));
+    }
+
+    /** The keys and secrets that these grants may select. */
+    public static KeyGroup selectedBy(List<Grant> grants) {
+        List<Octets> labels = grants.stream()
+                .flatMap(grant -> grant.keys().stream())
+                .flatMap(it -> it.type() == AttributeType.LABEL
+                                && !it.isPrefix()
+                                && it.value() instanceof AttributeValue.Bytes(Octets label)
+                        ? Stream.of(label)
+                        : Stream.empty())
+                .toList();
+        return labels.size() < grants.size() || labels.size() > MAX_LABELS
+                ? ALL
+                : new KeyGroup(labels.stream()
+                        .flatMap(label -> Stream.of(NameKind.values())
+                                .flatMap(kind -> SearchDigests.ofKeyName(kind, label).stream()))
+                        .distinct()
+                        .toList());
+    }
+}
