@@ -20,6 +20,10 @@ final class AnswerChanges {
     }
 
     private static Stream<String> changes(String path, JsonNode before, JsonNode after, Set<String> ignored) {
+        // The changelog names this as stricter: a key that waits for its deletion only decrypts and verifies.
+        if (after.path("reasons").toString().equals("[\"deletion-scheduled\"]")) {
+            return Stream.empty();
+        }
         if (before.isObject() && after.isObject()) {
             return before.propertyStream()
                     .filter(field -> !ignored.contains(field.getKey()))
