@@ -348,7 +348,7 @@ final class KeyTransaction {
     private Outcome<Result> applyOne(ObjectHandle key, KeyChange.Single change) {
         Outcome<Result> outcome = step(key, now -> {
             Decision<TokenEvent> decision = new KeyDecisions(now, key, clock).apply(change);
-            // Whoever has made a change that a restore repeats is not known.
+            // A restore repeats an edit without knowing its author.
             return change instanceof KeyChange.RepeatEdit ? decision : authored(now, decision);
         });
         switch (outcome) {

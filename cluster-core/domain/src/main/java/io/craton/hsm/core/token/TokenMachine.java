@@ -100,13 +100,8 @@ public final class TokenMachine {
             case TokenCommand.ReportUses it ->
                 state.identity().isEmpty() || state.usage().has(it.report())
                         ? Decision.unchanged()
-                        : new Decision.Accepted<>(
-                                Stream.concat(
-                                                Stream.of(new TokenEvent.UsesReported(it.report())),
-                                                new OverlapDecisions(new TokenKeys(state, reader))
-                                                        .postponing(it.report()))
-                                        .toList(),
-                                Result.NOTHING);
+                        : Decision.<TokenEvent>accepted(new TokenEvent.UsesReported(it.report()), Result.NOTHING)
+                                .followedBy(new OverlapDecisions(new TokenKeys(state, reader)).postponing(it.report()));
             case TokenCommand.ChangeObject it -> changeObject(new TokenKeys(state, reader), it);
             case TokenCommand.DestroyObject it -> destroyObject(new TokenKeys(state, reader), it);
         };
