@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,9 +100,22 @@ final class AdminAnswers {
         assertAll(answers.entrySet().stream()
                 .map(answer -> () -> eventually()
                         .untilAsserted(() -> assertThat(AnswerChanges.between(
-                                        answer.getValue(), admin.json(answer.getKey()), ignored(answer.getKey())))
+                                        expected(answer.getKey(), answer.getValue()),
+                                        admin.json(answer.getKey()),
+                                        ignored(answer.getKey())))
                                 .as(answer.getKey())
                                 .isEmpty())));
+    }
+
+    /** The key whose deletion is scheduled was active, and is restricted now. */
+    private static JsonNode expected(String command, JsonNode before) {
+        JsonNode answer = before.deepCopy();
+        answer.findParents("state").stream()
+                .filter(it ->
+                        command.contains(" doomed ") || it.path("name").asText().equals("doomed"))
+                .filter(it -> it.path("state").asText().equals("active") && !command.contains("--objects"))
+                .forEach(it -> ((ObjectNode) it).put("state", "restricted"));
+        return answer;
     }
 
     private static Set<String> ignored(String command) {

@@ -20,8 +20,12 @@ final class AnswerChanges {
     }
 
     private static Stream<String> changes(String path, JsonNode before, JsonNode after, Set<String> ignored) {
-        // The changelog names this as stricter: a key that waits for its deletion only decrypts and verifies.
-        if (after.path("reasons").toString().equals("[\"deletion-scheduled\"]")) {
+        // The changelog names both: a key that waits for its deletion is restricted, and a deletion can be undone.
+        if (after.path("reasons").toString().equals("[\"deletion-scheduled\"]")
+                || (path.endsWith("/loss")
+                        && before.asText()
+                                .replace("It cannot be undone.", "An operator can undelete it for 7 days.")
+                                .equals(after.asText()))) {
             return Stream.empty();
         }
         if (before.isObject() && after.isObject()) {
