@@ -190,7 +190,7 @@ final class DeletedKeyResource {
                     && StableIdentity.permanentNameOf(deleted.main().attributes())
                             .isEmpty()) {
                 throw Refusal.conflict("Another key has the name " + Wording.quote(deleted.name())
-                        + " now. Give the deleted key a new name ('key undelete --as'), or rename the other one.");
+                        + " now. Give the deleted key a new name as you undelete it, or rename the other one.");
             }
             if (refusal.is(KeyRefusal.NAME_TAKEN) || refusal.is(KeyRefusal.ID_TAKEN)) {
                 throw Refusal.conflict(

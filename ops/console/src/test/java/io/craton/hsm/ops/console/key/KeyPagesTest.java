@@ -514,6 +514,7 @@ class KeyPagesTest {
     @Test
     void listsADeletedKeyAndBringsItBack() {
         String key = keys.generate("ec", "<gone>");
+        open();
         KeyFixture.done(keys.call(KeyApi.DESTROY.operation(), key, Map.of()));
         assertThat(page("/slots/{slot}/deleted-keys", "", Map.of()))
                 .contains("&lt;gone&gt;", "/deleted-keys/" + key + "/undelete");
