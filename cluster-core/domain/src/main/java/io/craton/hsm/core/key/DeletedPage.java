@@ -9,6 +9,8 @@ import java.util.List;
 /** Some deleted keys and secrets of a token that an operator can bring back, in the order of their creation. */
 public record DeletedPage(List<Entry> entries, ObjectHandle reached, boolean isLast) implements TokenPage {
     /**
+     * One deletion.
+     *
      * @param main describes the deletion, and its handle names it. It has no attributes if the token cannot read them.
      * @param name as applications have known it
      * @param objects how many were deleted with it, including itself
