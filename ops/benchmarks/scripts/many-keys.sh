@@ -11,7 +11,7 @@ target_many-keys() {
     connect_apis "$via"
     for count in 300 "${target_keys:?}"; do
         progress "Encrypting with $count keys"
-        VAULT_TOKEN=${api_tokens[craton]:?} /usr/bin/python3 "${repo:?}/ops/benchmarks/scripts/many_keys.py" \
+        VAULT_TOKEN=${api_tokens[craton]:?} /usr/bin/python3 -B "${repo:?}/ops/benchmarks/scripts/many_keys.py" \
             "${api_urls[craton]:?}" "${api_authorities[craton]:?}" "$count" "${rounds:?}" $((10 * ${seconds:?})) "${api_pids[craton]:?}" \
             "${load_tool:?}" "${CRATON_MODULE:?}" "${CRATON_TOKEN:?}" "${CRATON_USER_PIN_FILE:?}" >"${work:?}/rows"
         ratio_row "Transit: processor time for an encryption over $count keys, beside secret writes and logins" "%.0f µs" quiet ≤ 1.05

@@ -4,9 +4,10 @@
 
 # The token's policy gets the new mount too. Vault refuses writes until it has prepared the mount.
 enable_vault_secrets() {
+    vault_at 1 secrets list | grep -q '^secret/' && return
     {
         vault_at 1 secrets enable -path secret kv-v2
-        printf 'path "%s/*" { capabilities = ["create", "update"] }\n' transit secret/data | vault_at 1 policy write transit -
+        printf 'path "%s/*" { capabilities = ["create", "update", "list"] }\n' transit secret | vault_at 1 policy write transit -
     } >/dev/null
     await_vault vault_at 1 kv put secret/bench-first value=1
 }

@@ -3,7 +3,7 @@
 
 # Each of these is a function target_NAME. They run in this order, because the last three restart nodes.
 # shellcheck disable=SC2034 # passed by name
-target_groups=(transit new-keys secrets many-keys pkcs11 searches kmip restart failover slow-commits)
+target_groups=(transit new-keys secrets lists many-keys pkcs11 searches kmip restart failover slow-commits)
 target_keys=10000
 target_failover_rounds=20
 # Half of what a restart took on two virtual cores when the target was set.

@@ -122,9 +122,9 @@
       @template.ui.field(label = "New SO PIN", name = "soPin", type = "password", required = true, hint = minimum)
       @template.ui.field(label = "New user PIN", name = "userPin", type = "password", required = true)
     `)
-    @template.ui.confirm(frame = frame, label = "Delete", about = about, action = path + "/blank", loss = row.loss() + row.lossOfGrants(), type = row.name(),
-        cli = row.cli("token delete"), fields = serial, content = @`
-      <p>Another operator must approve this.</p>
+    @template.ui.confirm(frame = frame, label = "Delete", about = about, action = path + "/blank", loss = row.lossByDeletion() + row.lossOfGrants(),
+        type = row.name(), cli = row.cli("token delete"), fields = serial, content = @`
+      <p>Another operator must approve this. ${row.token().policy().undoingInWords()}</p>
     `)
   `)
 @endif

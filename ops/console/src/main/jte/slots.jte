@@ -10,6 +10,7 @@
 @param Long empty
 @param List<String> keyStores
 @template.layout(frame = frame, lead = empty == 0 && frame.may(AdminOperation.TOKEN_CREATE) ? "The cluster has no room for another token." : "", actions = @`
+  @if(frame.may(AdminOperation.TOKEN_LIST_DELETED))<a class="button quiet" href="/deleted-tokens">Deleted tokens</a>@endif
   @if(empty > 0 && frame.may(AdminOperation.TOKEN_CREATE))
     @template.ui.dialog(frame = frame, label = "Create token", action = "/slots/create", style = "primary", submit = "Create",
         cli = "craton-admin token create --label LABEL" + (keyStores.size() > 2 ? " --device " + keyStores.get(2) : ""), content = @`

@@ -512,13 +512,22 @@ class ArchitectureTest {
     @Test
     void letsAdaptersReachATokenOutsideTheChainOnlyInTheListedWays() {
         Map<String, String> callers = Map.of(
-                "AdminService.(token|applications|sessions)|TokenManager.inspect", ".*",
-                "KeyStatisticsService.(of|busiest)", "KeyCall|UsageResource",
-                "AdminService.evict(Application|Session)", "OperatorApplication|ProcessEviction|SessionEviction",
-                "AdminService.(unlockPin|blankToken)", "RecoveryResource",
-                "TokenManager.(create|configure)", "TokenResource",
-                "TokenManager.(setUnattended|setApplicationPin|restrict)", "UnattendedResource|SessionEviction",
-                "TokenBackups.*", "Token(Backup|Restore)Resource");
+                "AdminService.(token|applications|sessions)|TokenManager.inspect",
+                ".*",
+                "KeyStatisticsService.(of|busiest)",
+                "KeyCall|UsageResource",
+                "AdminService.evict(Application|Session)",
+                "OperatorApplication|ProcessEviction|SessionEviction",
+                "AdminService.unlockPin",
+                "RecoveryResource",
+                "AdminService.blankToken|TokenManager.changeDeletion",
+                "TokenDeletionResource",
+                "TokenManager.(create|configure)",
+                "TokenResource",
+                "TokenManager.(setUnattended|setApplicationPin|restrict)",
+                "UnattendedResource|SessionEviction",
+                "TokenBackups.*",
+                "Token(Backup|Restore)Resource");
         noClasses()
                 .that(resideInAnyPackage(ADAPTERS))
                 .should()

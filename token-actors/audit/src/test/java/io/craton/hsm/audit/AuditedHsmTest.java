@@ -115,6 +115,7 @@ class AuditedHsmTest {
             KeyRequest.ReadState.class,
             KeyRequest.ReadLimits.class,
             KeyRequest.ListDeleted.class,
+            KeyRequest.ListNames.class,
             KeyRequest.ListDue.class);
 
     private static final ApplicationId APPLICATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));

@@ -3,6 +3,7 @@ package io.craton.hsm.keys;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.TokenPage;
@@ -28,7 +29,12 @@ public record KeyScan<T>(List<T> items, Optional<ObjectHandle> next) {
      * @param limit only the items of the last key can exceed it
      */
     public static <T> KeyScan<T> of(
-            KeyService keys, String search, ObjectHandle after, int limit, Function<Key, Stream<T>> itemsOf) {
+            KeyService keys,
+            KeyGroup group,
+            String search,
+            ObjectHandle after,
+            int limit,
+            Function<Key, Stream<T>> itemsOf) {
         List<T> items = new ArrayList<>();
         // A page cannot be divided. If one has too many items, it is read again with only the keys that are needed.
         int[] size = {Math.min(limit, TokenKeyAccess.KEYS_PER_READ)};
@@ -36,13 +42,13 @@ public record KeyScan<T>(List<T> items, Optional<ObjectHandle> next) {
                 .scan(
                         after,
                         at -> {
-                            KeyPage page = keys.page(search, at, size[0]);
+                            KeyPage page = keys.page(group, search, at, size[0]);
 
                             int before = items.size();
                             int taken = take(page, itemsOf, items, limit);
                             if (taken < page.keys().size()) {
                                 items.subList(before, items.size()).clear();
-                                page = keys.page(search, at, taken);
+                                page = keys.page(group, search, at, taken);
                                 take(page, itemsOf, items, Integer.MAX_VALUE);
                             }
                             boolean isSparse = items.size() - before < taken;

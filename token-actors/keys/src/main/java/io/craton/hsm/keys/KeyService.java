@@ -33,6 +33,7 @@ import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.time.ClusterTime;
@@ -216,12 +217,22 @@ public final class KeyService {
 
     /** Whether the key can work now. This asks the token only if a usage limit is nearly used up. */
     public Availability availability(Key key) {
-        return availabilityRules().of(key);
+        Availability own = availabilityRules().of(key);
+        return own.isEnabled() ? ofTarget(key.current()).orElse(own) : own;
     }
 
     /** The same for one of its versions. */
     public Availability availability(Key.Version version) {
-        return availabilityRules().of(version);
+        Availability own = availabilityRules().of(version);
+        return own.isEnabled() ? ofTarget(version).orElse(own) : own;
+    }
+
+    /** An alias works only as far as its key does. Empty for anything else, and if the caller does not see that key. */
+    private Optional<Availability> ofTarget(Key.Version alias) {
+        return Placeholder.ALIAS
+                .subject(alias.main().attributes())
+                .flatMap(access::targetOfAlias)
+                .map(availabilityRules()::of);
     }
 
     private AvailabilityRules availabilityRules() {
@@ -239,17 +250,17 @@ public final class KeyService {
     }
 
     /** The same for the keys of a group. */
-    public KeyPage page(KeyGroup group, ObjectHandle after, int limit) {
-        return access.page(group, "", after, limit);
+    public KeyPage page(KeyGroup group, String search, ObjectHandle after, int limit) {
+        return access.page(group, search, after, limit);
     }
 
     /**
-     * Passes on every key of a group.
+     * Passes on the names of all keys, or of the secrets and subfolders in a folder; see {@link NamePage}.
      *
      * @throws Refusal if the time for a scan ends first
      */
-    public void forEach(KeyGroup group, Consumer<Key> each) {
-        access.forEach(group, each);
+    public void forEachName(NameKind kind, String folder, Consumer<String> each) {
+        access.forEachName(kind, folder, each);
     }
 
     /** Reads pages from the start while {@code wantsMore} accepts them and time is left. Returns the last one read. */

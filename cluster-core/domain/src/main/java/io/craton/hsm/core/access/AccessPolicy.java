@@ -119,6 +119,16 @@ public final class AccessPolicy {
         return openSlots.has(slot);
     }
 
+    /** False if the labels in the grants rule out every object whose label begins like this. */
+    public boolean maySelectBelow(SlotId slot, Octets prefix) {
+        KeyCondition below = new KeyCondition(AttributeType.LABEL, AttributeValue.of(prefix), true);
+        return grants.stream()
+                .anyMatch(grant -> grant.covers(slot)
+                        && grant.keys().stream()
+                                .allMatch(it ->
+                                        it.type() != AttributeType.LABEL || it.implies(below) || below.implies(it)));
+    }
+
     /** Whether a grant in the slot is for the objects of an owner. */
     public boolean namesOwner(SlotId slot) {
         return grants.stream().anyMatch(grant -> grant.covers(slot) && grant.namesOwner());

@@ -23,4 +23,9 @@ public record AwsAlias(String name) implements Precondition {
                 ? Optional.empty()
                 : Optional.of(AwsRefusal.NOT_AN_ALIAS);
     }
+
+    @Override
+    public boolean needsAllVersions() {
+        return false;
+    }
 }

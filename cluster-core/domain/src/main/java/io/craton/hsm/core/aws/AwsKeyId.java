@@ -37,4 +37,9 @@ public record AwsKeyId(String id, int version) implements Precondition {
                         .isPresent();
         return hasVersion ? Optional.empty() : Optional.of(AwsRefusal.NO_SUCH_VERSION);
     }
+
+    @Override
+    public boolean needsAllVersions() {
+        return version > 1;
+    }
 }

@@ -56,4 +56,9 @@ public enum AwsRequirement implements Precondition {
             case NOT_ROTATED -> !PendingImport.isRotated(key);
         };
     }
+
+    @Override
+    public boolean needsAllVersions() {
+        return false;
+    }
 }

@@ -20,4 +20,9 @@ public record SameMaterial(ObjectHandle newest) implements Precondition {
     public Optional<Reason.WithFault> refusal(Key key) {
         return equals(as(key)) ? Optional.empty() : Optional.of(AwsRefusal.OVERTAKEN);
     }
+
+    @Override
+    public boolean needsAllVersions() {
+        return false;
+    }
 }

@@ -40,7 +40,8 @@ public enum TokenTable {
     DELETED_BY_TIME,
     DELETED_PARTS,
     DELETED_QUEUES,
-    DELETED_QUEUE_SIZES;
+    DELETED_QUEUE_SIZES,
+    SUBFOLDERS;
 
     /** This table, empty. */
     public <K, V> Table<K, V> keyedBy(Function<K, byte[]> write, Function<byte[], K> read) {

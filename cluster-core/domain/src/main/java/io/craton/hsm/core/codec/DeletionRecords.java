@@ -4,13 +4,17 @@ import io.craton.hsm.core.catalog.Salt;
 import io.craton.hsm.core.codec.proto.CreatorShareProto;
 import io.craton.hsm.core.codec.proto.DeletedObjectProto;
 import io.craton.hsm.core.codec.proto.DeletionsErasedProto;
+import io.craton.hsm.core.codec.proto.FormerGrantProto;
+import io.craton.hsm.core.codec.proto.FormerRuleProto;
 import io.craton.hsm.core.codec.proto.KeyDeletionProto;
 import io.craton.hsm.core.codec.proto.ObjectsUndeletedProto;
+import io.craton.hsm.core.codec.proto.TokenDeletionProto;
 import io.craton.hsm.core.codec.proto.TokenStateProto;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.DeletedKeys;
 import io.craton.hsm.core.key.DeletedObject;
 import io.craton.hsm.core.key.Deletion;
+import io.craton.hsm.core.token.TokenDeletion;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.usage.ObjectCounts;
 import java.util.HashMap;
@@ -19,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The persisted form of {@link DeletedKeys} and of the events that change it. */
+/** The persisted form of {@link DeletedKeys}, of the events that change it, and of a {@link TokenDeletion}. */
 final class DeletionRecords {
     private DeletionRecords() {}
 
@@ -67,6 +71,39 @@ final class DeletionRecords {
                 number(proto.getEraseMillis(), "time"),
                 number(proto.getObjectBytes(), "size of objects"),
                 (int) Check.within(0, DeletedKeys.QUEUES, proto.getQueue(), "queue"));
+    }
+
+    static TokenDeletionProto write(TokenDeletion it) {
+        TokenDeletionProto.Builder proto = TokenDeletionProto.newBuilder()
+                .setRequest(SharedRecords.write(it.request()))
+                .setBy(UsageRecords.write(it.by()))
+                .setEraseMillis(it.eraseMillis());
+        it.grants()
+                .forEach(grant -> proto.addGrants(FormerGrantProto.newBuilder()
+                        .setApplication(grant.application().value().toByteString())
+                        .setText(grant.text())));
+        it.rules()
+                .forEach(rule -> proto.addRules(
+                        FormerRuleProto.newBuilder().setEffect(rule.effect()).setApprovers(rule.approvers())));
+        return proto.build();
+    }
+
+    static TokenDeletion read(TokenDeletionProto proto) {
+        Check.known(proto);
+        proto.getGrantsList().forEach(Check::known);
+        proto.getRulesList().forEach(Check::known);
+        return new TokenDeletion(
+                SharedRecords.read(proto.getRequest()),
+                UsageRecords.read(proto.getBy()),
+                number(proto.getEraseMillis(), "time"),
+                proto.getGrantsList().stream()
+                        .map(it -> new TokenDeletion.FormerGrant(
+                                UnattendedRecords.owner(it.getApplication()), it.getText()))
+                        .toList(),
+                proto.getRulesList().stream()
+                        .map(it -> new TokenDeletion.FormerRule(
+                                it.getEffect(), (int) number(it.getApprovers(), "approvers")))
+                        .toList());
     }
 
     static DeletedObjectProto write(DeletedObject it) {

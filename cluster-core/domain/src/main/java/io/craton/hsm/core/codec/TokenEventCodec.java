@@ -90,6 +90,8 @@ public final class TokenEventCodec {
                         PinUnlockedProto.newBuilder().setRole(write(it.role())).setBy(write(it.by())));
             case TokenEvent.TokenBlanked it ->
                 proto.setTokenBlanked(TokenBlankedProto.newBuilder().setBy(write(it.by())));
+            case TokenEvent.TokenDeleted it -> proto.setTokenDeleted(DeletionRecords.write(it.deletion()));
+            case TokenEvent.TokenUndeleted it -> proto.setTokenUndeleted(write(it.by()));
             case TokenEvent.TokenConfigured it ->
                 proto.setTokenConfigured(TokenConfiguredProto.newBuilder()
                         .setLabel(it.label())
@@ -248,6 +250,8 @@ public final class TokenEventCodec {
             case UNATTENDED_CHANGED -> UnattendedRecords.read(proto.getUnattendedChanged());
             case PIN_UNLOCKED -> event(proto.getPinUnlocked());
             case TOKEN_BLANKED -> event(proto.getTokenBlanked());
+            case TOKEN_DELETED -> new TokenEvent.TokenDeleted(DeletionRecords.read(proto.getTokenDeleted()));
+            case TOKEN_UNDELETED -> new TokenEvent.TokenUndeleted(read(proto.getTokenUndeleted()));
             case TOKEN_CONFIGURED -> event(proto.getTokenConfigured());
             case SESSION_OPENED -> event(proto.getSessionOpened());
             case SESSIONS_RENUMBERED ->

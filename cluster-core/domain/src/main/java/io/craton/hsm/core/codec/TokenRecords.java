@@ -162,10 +162,11 @@ public final class TokenRecords {
         TokenState of(TokenState it, Salt salt, ObjectCounts counts) {
             return new TokenState(
                     it.slot(),
-                    it.identity(),
+                    it.occupant(),
                     table(it.stored(), StoredObjectProto.parser(), SharedRecords::write, SharedRecords::read),
                     table(it.outlines(), StoredObjectProto.parser(), SharedRecords::write, SharedRecords::read),
-                    new ObjectCatalog(salt, index(it.catalog().byTerm())),
+                    new ObjectCatalog(
+                            salt, index(it.catalog().byTerm()), set(it.catalog().subfolders())),
                     counts,
                     it.applications(),
                     it.loginKey(),

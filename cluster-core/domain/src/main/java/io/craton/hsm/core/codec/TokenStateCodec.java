@@ -69,7 +69,7 @@ public final class TokenStateCodec {
                 .setStamp(state.stamp())
                 .setSessionCounter(state.sessionCounter())
                 .setObjectCounter(state.objectCounter());
-        state.identity().ifPresent(identity -> proto.setIdentity(write(identity)));
+        state.occupant().ifPresent(identity -> proto.setIdentity(write(identity)));
         state.applications().forEach((id, application) -> proto.addApplications(write(id, application)));
         state.loginKey().ifPresent(key -> proto.setLoginKey(key.toByteString()));
         state.initialization()
@@ -104,6 +104,7 @@ public final class TokenStateCodec {
                 .setPolicy(PolicyRecords.write(identity.policy()))
                 .setSoPin(write(identity.soPin()));
         identity.userPin().ifPresent(pin -> proto.setUserPin(write(pin)));
+        identity.deletion().ifPresent(it -> proto.setDeletion(DeletionRecords.write(it)));
         identity.unattended().ifPresent(it -> proto.setUnattended(UnattendedRecords.write(it)));
         return proto.build();
     }
@@ -226,7 +227,8 @@ public final class TokenStateCodec {
                 proto.hasUserPin() ? Optional.of(pin(proto.getUserPin())) : Optional.empty(),
                 (int) Check.within(0, TokenLimits.MAX_MIN_PIN_BYTES, proto.getMinPinBytes(), "minimum PIN length"),
                 PolicyRecords.read(proto.getPolicy()),
-                proto.hasUnattended() ? Optional.of(UnattendedRecords.read(proto.getUnattended())) : Optional.empty());
+                proto.hasUnattended() ? Optional.of(UnattendedRecords.read(proto.getUnattended())) : Optional.empty(),
+                proto.hasDeletion() ? Optional.of(DeletionRecords.read(proto.getDeletion())) : Optional.empty());
     }
 
     static PinRecord pin(PinProto proto) {

@@ -13,10 +13,12 @@ import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyPage;
+import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.NamePage;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.SearchPage;
@@ -26,6 +28,7 @@ import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyStatus;
 import io.craton.hsm.core.limit.LimitStatus;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.Template;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +81,10 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
      */
     record ListPage(KeyScope scope, KeyGroup group, String labelPart, ObjectHandle after, int limit)
             implements KeyRequest<KeyPage> {}
+
+    /** See {@link KeyQuestion.ListNames}. */
+    record ListNames(KeyScope scope, NameKind kind, String folder, HandleIndex.Entry after)
+            implements KeyRequest<NamePage> {}
 
     /** Lists single objects, whichever key they belong to. */
     record ListObjects(KeyScope scope, ObjectQuery query) implements KeyRequest<ObjectPage> {}

@@ -151,6 +151,7 @@ public record RequestDescription(
         return switch (request) {
             case KeyRequest.Find _,
                     KeyRequest.ListPage _,
+                    KeyRequest.ListNames _,
                     KeyRequest.ListObjects _,
                     KeyRequest.ListDeleted _,
                     KeyRequest.Search _,

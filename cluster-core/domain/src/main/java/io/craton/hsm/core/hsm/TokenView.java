@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param serial 16 hexadecimal digits, the same on every node
  * @param stamp the version stamp, see {@link HsmService#stamp}
  * @param device empty for a software token
+ * @param isDeleted whether the slot is kept for a deleted token, so that it cannot be initialised
  */
 public record TokenView(
         SlotId slot,
@@ -28,7 +29,8 @@ public record TokenView(
         int maxPinBytes,
         long stamp,
         Optional<DeviceBinding> device,
-        TokenPolicy policy) {
+        TokenPolicy policy,
+        boolean isDeleted) {
     /** A copy with another minimum PIN length, for a node that requires longer PINs. */
     public TokenView withMinPinBytes(int bytes) {
         return new TokenView(
@@ -46,7 +48,8 @@ public record TokenView(
                 maxPinBytes,
                 stamp,
                 device,
-                policy);
+                policy,
+                isDeleted);
     }
 
     /** How close a PIN is to being locked: the CKF_*_PIN_COUNT_LOW, _FINAL_TRY and _LOCKED flags. */

@@ -189,6 +189,7 @@ public record AvailabilityRules(
                         && attributes.keyType().filter(KeyType::isStateful).isPresent(),
                 Obstacle.STATEFUL_SIGNING_OFF,
                 Set.of(LimitedOperation.SIGN));
+        stops.addIf(needs.hasUsedUpIvs(), Obstacle.IVS_USED_UP, Set.of(LimitedOperation.ENCRYPT));
         needs.device().ifPresent(it -> {
             DeviceHealth device = devices.apply(it.binding());
             stops.addIf(!device.isUp(), Obstacle.DEVICE_DOWN, ALL);

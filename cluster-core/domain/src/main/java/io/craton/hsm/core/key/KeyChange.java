@@ -127,6 +127,9 @@ public sealed interface KeyChange {
      */
     record SetState(KeyState to, String reason, long liftsMillis, boolean isForPart, boolean allVersions)
             implements Single {
+        /** All parts of all versions. A compromise that covers this many keys reaches further ones when it is repeated. */
+        public static final int MAX_COVERED = VersionLedger.MAX_VERSIONS * Key.MAX_PARTS;
+
         public SetState(KeyState to, String reason, long liftsMillis) {
             this(to, reason, liftsMillis, false, false);
         }

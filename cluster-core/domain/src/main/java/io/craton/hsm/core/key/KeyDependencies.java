@@ -8,8 +8,9 @@ import java.util.Optional;
  *
  * @param device present if its value is in a device
  * @param signsStatefully whether its token lets stateful keys sign
+ * @param hasUsedUpIvs whether it has made all the encryptions with random IVs that one value may make
  */
-public record KeyDependencies(Optional<InDevice> device, boolean signsStatefully) {
+public record KeyDependencies(Optional<InDevice> device, boolean signsStatefully, boolean hasUsedUpIvs) {
     /** @param label see {@link DeviceEntry#label} */
     public record InDevice(DeviceBinding binding, String label) {}
 }

@@ -34,6 +34,11 @@ public sealed interface KeyExpectation extends Precondition {
         };
     }
 
+    @Override
+    default boolean needsAllVersions() {
+        return this instanceof HasVersion;
+    }
+
     private static Optional<Reason.WithFault> beginning(Key key, int oldest) {
         int first = key.versions().getFirst().number();
         if (key.constraints().minEncryptionVersion() == 0

@@ -16,17 +16,31 @@ import java.util.stream.Stream;
  * than its name says, so the caller still checks each.
  *
  * @param terms a key belongs to the group if one of its objects has one of these {@link SearchDigests}; empty for all keys
+ * @param isBrief whether a key is listed with only its oldest, current and newest version
  */
-public record KeyGroup(List<Long> terms) {
+public record KeyGroup(List<Long> terms, boolean isBrief) {
     public static final KeyGroup ALL = new KeyGroup(List.of());
 
     /** Without secrets and placeholders. */
     public static final KeyGroup KEYS = of(ObjectClass.SECRET_KEY, ObjectClass.PRIVATE_KEY, ObjectClass.PUBLIC_KEY);
 
+    /** Also the aliases and the pending imports. */
+    public static final KeyGroup WITH_STAND_INS =
+            new KeyGroup(Stream.concat(KEYS.terms.stream(), Stream.of(SearchDigests.STAND_IN))
+                    .toList());
+
     private static final int MAX_LABELS = 64;
 
     public KeyGroup {
         terms = List.copyOf(terms);
+    }
+
+    private KeyGroup(List<Long> terms) {
+        this(terms, false);
+    }
+
+    public KeyGroup brief() {
+        return new KeyGroup(terms, true);
     }
 
     public static KeyGroup of(ObjectClass... classes) {
@@ -35,8 +49,8 @@ public record KeyGroup(List<Long> terms) {
 
     /** The secrets whose names begin with this text. */
     public static KeyGroup secretsIn(String prefix) {
-        List<Long> folders = SearchDigests.ofFolders(Octets.wrap(prefix.getBytes(StandardCharsets.UTF_8)));
-        return folders.isEmpty() ? of(ObjectClass.DATA) : new KeyGroup(List.of(folders.getLast()));
+        return new KeyGroup(List.of(SearchDigests.ofPath(Octets.wrap(prefix.getBytes(StandardCharsets.UTF_8)))
+                .getLast()));
     }
 
     /** The keys and secrets that these grants may select. */

@@ -6,6 +6,7 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Reason;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.lifecycle.KeyStatus;
+import io.craton.hsm.core.object.NameKind;
 import java.util.Optional;
 
 /** A question about the keys of a token. */
@@ -14,6 +15,9 @@ public sealed interface KeyQuestion {
 
     /** @param labelPart text that a label must contain, ignoring case, or a whole ID in hexadecimal; empty for all keys */
     record ListPage(KeyGroup group, String labelPart, ObjectHandle after, int limit) implements KeyQuestion {}
+
+    /** @param folder of secrets; empty for the root and for keys, and otherwise with a slash at its end */
+    record ListNames(NameKind kind, String folder, HandleIndex.Entry after) implements KeyQuestion {}
 
     record ListObjects(ObjectQuery query) implements KeyQuestion {}
 
@@ -44,6 +48,8 @@ public sealed interface KeyQuestion {
     record Found(Key key) implements Answer {}
 
     record Listed(KeyPage page) implements Answer {}
+
+    record NamesListed(NamePage page) implements Answer {}
 
     record ObjectsListed(ObjectPage page) implements Answer {}
 

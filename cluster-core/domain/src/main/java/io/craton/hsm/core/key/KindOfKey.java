@@ -25,4 +25,9 @@ public enum KindOfKey implements Precondition {
     public Optional<Reason.WithFault> refusal(Key key) {
         return includes(key) ? Optional.empty() : Optional.of(KeyRefusal.NO_SUCH_KEY);
     }
+
+    @Override
+    public boolean needsAllVersions() {
+        return false;
+    }
 }

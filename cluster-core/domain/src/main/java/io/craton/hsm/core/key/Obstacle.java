@@ -30,6 +30,7 @@ public enum Obstacle {
     NO_USAGE("All its usages are switched off."),
     OPERATION_FORBIDDEN("Some of its operations are forbidden."),
     EXHAUSTED("A usage limit is used up."),
+    IVS_USED_UP("It has reached the limit of encryptions with AES-GCM or ChaCha20-Poly1305. Rotate it."),
     BLOCKED("The counts of its usage limits are unknown after a restore."),
     STATEFUL_SIGNING_OFF("Its token does not let stateful keys sign."),
     NOT_APPROVED("It was created in standard mode, and this node is in approved mode."),

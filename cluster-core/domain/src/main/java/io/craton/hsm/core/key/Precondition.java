@@ -15,4 +15,9 @@ public interface Precondition {
      * @param key as the requester sees it before the change
      */
     Optional<Reason.WithFault> refusal(Key key);
+
+    /** False if the oldest, the selected, the current and the newest version are enough for {@link #refusal}. */
+    default boolean needsAllVersions() {
+        return true;
+    }
 }

@@ -31,8 +31,14 @@ public sealed interface SecretChange {
      * @param edits of the new version
      * @param ofNewSecret further edits if it is the first
      * @param then changes of the new version
+     * @param isBrief whether the answer has only the oldest and the new version
      */
-    record Write(Optional<Integer> ifVersion, List<KeyEdit> edits, List<KeyEdit> ofNewSecret, List<KeyChange> then)
+    record Write(
+            Optional<Integer> ifVersion,
+            List<KeyEdit> edits,
+            List<KeyEdit> ofNewSecret,
+            List<KeyChange> then,
+            boolean isBrief)
             implements SecretChange {
         @Override
         public Stream<KeyChange> changes() {

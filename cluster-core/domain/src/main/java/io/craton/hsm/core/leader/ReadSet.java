@@ -1,5 +1,6 @@
 package io.craton.hsm.core.leader;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.catalog.ObjectCatalog;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyQuestion;
@@ -122,6 +123,11 @@ public final class ReadSet {
         @Override
         public List<Long> storedForms(List<Long> wanted) {
             return keys.reader().storedForms(wanted);
+        }
+
+        @Override
+        public Optional<Octets> fingerprint(StoredObject object) {
+            return keys.reader().fingerprint(object);
         }
 
         @Override

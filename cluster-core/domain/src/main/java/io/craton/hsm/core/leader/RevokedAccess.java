@@ -41,6 +41,7 @@ public final class RevokedAccess {
                     TokenCommand.EvictApplication _,
                     TokenCommand.EvictSession _,
                     TokenCommand.BlankToken _,
+                    TokenCommand.OfDeletion _,
                     TokenCommand.ChangeUnattended _,
                     TokenCommand.RestrictUnattended _,
                     TokenCommand.CreateToken _,
@@ -78,6 +79,8 @@ public final class RevokedAccess {
             case TokenEvent.TokenInitialized _,
                     TokenEvent.TokenConfigured _,
                     TokenEvent.TokenBlanked _,
+                    TokenEvent.TokenDeleted _,
+                    TokenEvent.TokenUndeleted _,
                     TokenEvent.Restoring _ -> fromStamp = Revocation.NO_STAMP;
             case TokenEvent.ObjectChanged it -> objects.add(it.object().handle());
             case TokenEvent.ObjectDestroyed it -> objects.add(it.object());

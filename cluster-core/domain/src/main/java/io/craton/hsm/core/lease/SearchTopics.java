@@ -69,7 +69,11 @@ public final class SearchTopics {
             TokenState after,
             Function<StoredObject, Optional<Attributes>> attributes) {
         return switch (event) {
-            case TokenEvent.TokenInitialized _, TokenEvent.TokenBlanked _, TokenEvent.Restoring _ -> Set.of(EVERYTHING);
+            case TokenEvent.TokenInitialized _,
+                    TokenEvent.TokenBlanked _,
+                    TokenEvent.TokenDeleted _,
+                    TokenEvent.TokenUndeleted _,
+                    TokenEvent.Restoring _ -> Set.of(EVERYTHING);
             case TokenEvent.ObjectsCreated it -> ofObjects(it.objects(), attributes);
             case TokenEvent.KeyEvent it -> ofObjects(withCertificates(it.revoked(), before, after), attributes);
             case TokenEvent.ObjectChanged it -> ofObjects(versions(it.object().handle(), before, after), attributes);

@@ -1,6 +1,7 @@
 package io.craton.hsm.core.object;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.ObjectCatalog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -35,15 +37,26 @@ public final class SearchDigests {
         LOWER_CASE,
         /** The fingerprint of the value of a secret key. */
         VALUE,
-        /** The start of the name of a secret, up to a slash. */
-        FOLDER
+        /** The start of the name of a secret's current version, up to a slash. */
+        FOLDER,
+        /** The same, up to its last slash. */
+        PARENT,
+        /** A part of the current version of a key. */
+        CURRENT_KEY,
+        /** An alias or a pending import. */
+        STAND_IN
     }
 
     /** The levels of folders that have terms. A list of a deeper folder reads its ancestor. */
-    private static final int MAX_FOLDERS = 4;
+    private static final int MAX_FOLDERS = 8;
 
     /** Of the terms of one object: one of each kind, and those of its folders and its metadata. */
-    public static final int MAX_BYTES = Long.BYTES * (Kind.values().length + MAX_FOLDERS + ObjectMetadata.MAX_TERMS);
+    public static final int MAX_BYTES =
+            Long.BYTES * (Kind.values().length + MAX_FOLDERS + 1 + ObjectMetadata.MAX_TERMS);
+
+    public static final long CURRENT_KEY = term(Kind.CURRENT_KEY, 0, Octets.EMPTY);
+
+    public static final long STAND_IN = term(Kind.STAND_IN, 0, Octets.EMPTY);
 
     private SearchDigests() {}
 
@@ -66,20 +79,32 @@ public final class SearchDigests {
                 .filter(label -> !label.toLowerCase().equals(label))
                 .map(label -> term(Kind.LOWER_CASE, 0, label.toLowerCase()))
                 .stream();
-        long[] terms = Stream.of(
+        List<Long> path = value(object, AttributeType.LABEL)
+                .filter(_ -> NameKind.of(object) == NameKind.SECRET && !VersionLabels.hasSuffix(object))
+                .map(SearchDigests::ofPath)
+                .orElse(List.of());
+        LongStream terms = Stream.of(
                         choices(object, false).stream().flatMap(List::stream),
                         stem,
                         lowerCase,
-                        value(object, AttributeType.LABEL).filter(_ -> NameKind.of(object) == NameKind.SECRET).stream()
-                                .flatMap(it -> ofFolders(it).stream()),
+                        ofLists(object, path),
                         fingerprint.map(SearchDigests::ofValue).stream(),
                         ObjectMetadata.of(object).terms().stream().map(SearchDigests::ofMetadata))
                 .flatMap(Function.identity())
-                .mapToLong(blind::applyAsLong)
-                .toArray();
-        ByteBuffer all = ByteBuffer.allocate(terms.length * Long.BYTES);
-        all.asLongBuffer().put(terms);
-        return Octets.wrap(all.array());
+                .mapToLong(blind::applyAsLong);
+        return ObjectCatalog.encode(terms, path.stream().mapToLong(blind::applyAsLong));
+    }
+
+    private static Stream<Long> ofLists(Attributes object, List<Long> path) {
+        if (Placeholder.standsForKey(object)) {
+            return Stream.of(STAND_IN);
+        }
+        if (!path.isEmpty()) {
+            return ofChildren(object.bytes(AttributeType.LABEL).orElseThrow()).stream();
+        }
+        return object.objectClass().filter(ObjectClass::isKey).isPresent() && !VersionLabels.hasSuffix(object)
+                ? Stream.of(CURRENT_KEY)
+                : Stream.empty();
     }
 
     /** The ways to search for a template, the most selective first. Every match has a term of each of these lists. */
@@ -138,13 +163,28 @@ public final class SearchDigests {
         return term(Kind.CLASS, objectClass.id(), Octets.EMPTY);
     }
 
-    /** The terms of the folders of a secret with this name, the outermost first. */
-    public static List<Long> ofFolders(Octets name) {
-        return IntStream.range(0, name.length())
-                .filter(i -> name.at(i) == '/')
-                .limit(MAX_FOLDERS)
-                .mapToObj(i -> term(Kind.FOLDER, 0, Octets.copyOf(name.toByteArray(), 0, i)))
+    /** The terms of the folders of a secret with this name, from the root on. */
+    public static List<Long> ofPath(Octets name) {
+        return folderEnds(name)
+                .limit(MAX_FOLDERS + 1L)
+                .mapToObj(end -> ofStart(Kind.FOLDER, name, end))
                 .toList();
+    }
+
+    /** The term of the secrets that are directly in the folder of this name. Empty if that is too deep for the index. */
+    public static Optional<Long> ofChildren(Octets name) {
+        int[] ends = folderEnds(name).toArray();
+        return ends.length > MAX_FOLDERS
+                ? Optional.empty()
+                : Optional.of(ofStart(Kind.PARENT, name, ends[ends.length - 1]));
+    }
+
+    private static IntStream folderEnds(Octets name) {
+        return IntStream.rangeClosed(0, name.length()).filter(end -> end == 0 || name.at(end - 1) == '/');
+    }
+
+    private static long ofStart(Kind kind, Octets name, int end) {
+        return term(kind, 0, Octets.copyOf(name.toByteArray(), 0, end));
     }
 
     public static long ofValue(Octets fingerprint) {

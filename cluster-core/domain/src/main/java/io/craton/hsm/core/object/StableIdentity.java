@@ -40,12 +40,28 @@ public final class StableIdentity {
 
     /**
      * The SHA-256 of a key's public key or check value, by which a second import is recognised. A check value can be
-     * forged, so for a secret key this guards only against mistakes.
+     * forged, so the placeholder of a secret key also has the fingerprint of its value after this.
      */
     public static Optional<Octets> importCheckOf(Attributes key) {
         boolean isSecret = key.keyType().filter(KeyType::isSecret).isPresent();
         return key.bytes(isSecret ? AttributeType.CHECK_VALUE : AttributeType.PUBLIC_KEY_INFO)
                 .map(it -> Octets.wrap(Sha256.newDigest().digest(it.toByteArray())));
+    }
+
+    /** What the placeholder of a withdrawn key has as CKA_VENDOR_IMPORT_CHECK. */
+    public static Optional<Octets> importCheckOf(Attributes key, Optional<Octets> fingerprint) {
+        return importCheckOf(key)
+                .map(check -> Octets.ofHex(
+                        check.toHex() + fingerprint.map(Octets::toHex).orElse("")));
+    }
+
+    /** Whether a placeholder has had no value, or one with this {@link #importCheckOf(Attributes) check}. */
+    public static boolean mayAwait(Attributes placeholder, Octets check) {
+        return placeholder
+                .bytes(AttributeType.VENDOR_IMPORT_CHECK)
+                .orElse(check)
+                .toHex()
+                .startsWith(check.toHex());
     }
 
     /** The attributes that make the name of a new key its permanent name. */

@@ -88,6 +88,11 @@ public record EncryptionLedger(Salt salt, Table<Octets, Long> counts, Table<Octe
         return left(usedBy(key), limit) <= 0;
     }
 
+    boolean isAnyExhausted(long limit) {
+        return !byCount.isEmpty()
+                && byCount.from(rank(left(0, limit), Octets.EMPTY)).findAny().isPresent();
+    }
+
     /**
      * The keys that must not use a shared block, because it would take them over the limit. This ledger must already
      * count the block. Empty if the block is unusable because these keys are too many, or not all known.

@@ -8,7 +8,9 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import java.util.List;
 import java.util.Optional;
@@ -57,11 +59,14 @@ record KeyAccess(TokenKeys keys, Requester by, AccessPolicy policy) {
     /** A session needs the user's login for private objects. Without a session, only the grants decide. */
     boolean isShownByLogin(ObjectHandle object) {
         return state().outline(object)
-                .filter(stored -> !stored.isPrivate()
-                        || by.session()
-                                .map(it -> state().login(it.application()).equals(Optional.of(Role.USER)))
-                                .orElse(true))
+                .filter(stored -> !stored.isPrivate() || showsPrivateObjects())
                 .isPresent();
+    }
+
+    private boolean showsPrivateObjects() {
+        return by.session()
+                .map(it -> state().login(it.application()).equals(Optional.of(Role.USER)))
+                .orElse(true);
     }
 
     /** Whether the object exists for the requester. */
@@ -72,6 +77,18 @@ record KeyAccess(TokenKeys keys, Requester by, AccessPolicy policy) {
                                 .map(it -> PartGrants.isVisible(
                                         policy, state().slot(), it.attributes(), () -> holdersOf(object)))
                                 .orElseGet(() -> policy.seesAllSharedObjects(state().slot())));
+    }
+
+    /** The same for an object that has been read. */
+    boolean sees(Key.Part object) {
+        return (!object.attributes().flag(AttributeType.PRIVATE) || showsPrivateObjects())
+                && PartGrants.isVisible(policy, state().slot(), object.attributes(), () -> holdersOf(object.handle()));
+    }
+
+    /** The search terms of a list, or those of the grants if these name every key that the requester sees. */
+    List<Long> narrowed(List<Long> terms) {
+        List<Long> granted = KeyGroup.selectedBy(policy.grants()).terms();
+        return granted.isEmpty() ? terms : granted;
     }
 
     private List<Attributes> holdersOf(ObjectHandle object) {

@@ -48,7 +48,9 @@ public record KeyDecision(
             Optional<Key> left = first.get().key().flatMap(it -> Repetitions.asLeft(it, views));
             return new KeyChangeResult(left.map(it -> withPublicKeys(after, it)), objects, report);
         }
-        Optional<Key> key = selectsNew(command) ? created(after, views, objects) : changed(views, objects);
+        Optional<Key> key = selectsNew(command)
+                ? created(after, objects).flatMap(isBrief() ? views::brief : views::key)
+                : changed(views, objects);
         return new KeyChangeResult(key.map(it -> withCertificates(after, withPublicKeys(after, it))), objects, report);
     }
 
@@ -128,11 +130,17 @@ public record KeyDecision(
     }
 
     /** A new public key or certificate may have joined an older key. */
-    private static Optional<Key> created(TokenKeys after, KeyViews views, List<ObjectHandle> objects) {
+    private static Optional<ObjectHandle> created(TokenKeys after, List<ObjectHandle> objects) {
         return objects.stream()
                 .findFirst()
-                .map(it -> objects.contains(after.mainOf(it)) ? after.mainOf(it) : it)
-                .flatMap(views::key);
+                .filter(after.state().objects()::containsKey)
+                .map(it -> objects.contains(after.mainOf(it)) ? after.mainOf(it) : it);
+    }
+
+    private boolean isBrief() {
+        return command instanceof KeyCommand.ChangeSecret it
+                && it.change() instanceof SecretChange.Write write
+                && write.isBrief();
     }
 
     /** A repeated request goes by its objects, because its name may mean another key by now. */

@@ -50,22 +50,22 @@ final class KeyDecisions {
             case KeyChange.RepeatState it -> new KeyStateDecisions(keys).repeat(key, it.change());
             case KeyChange.SetHold it -> setHold(it);
             case KeyChange.Edit it ->
-                rotation().withPeriod(new EditDecisions(keys, clock.millis()).edit(access, key, it), key, it.edits());
+                schedules().withPeriod(new EditDecisions(keys, clock.millis()).edit(access, key, it), key, it.edits());
             case KeyChange.RepeatEdit it -> new EditDecisions(keys, clock.millis()).repeat(key, it.edit());
             case KeyChange.SetLimits it ->
                 access.refusal(version(), Right.LIFECYCLE).orElseGet(() -> setLimits(it));
             case KeyChange.AllocateUses it -> new LimitDecisions(clock.epoch()).allocate(access, key, clock, it);
             case KeyChange.UseCopy it -> new LimitDecisions(clock.epoch()).useCopy(access, key, clock, it);
-            case KeyChange.CompleteRotation it -> rotation().complete(key, it);
+            case KeyChange.CompleteRotation it -> promotions().complete(key, it);
             case KeyChange.UndoRotation it ->
-                forOperators().orElseGet(() -> rotation().undo(key, it));
+                forOperators().orElseGet(() -> promotions().undo(key, it));
             case KeyChange.Rename it ->
                 forOperators()
                         .or(() -> access.refusal(allVersions(), Right.CREATE, Right.DESTROY))
                         .orElseGet(() -> new NameDecisions(keys).rename(key, it.name()));
             case KeyChange.AssignAlias it -> new AliasDecisions(access, clock).assign(key, it.name());
-            case KeyChange.SetSchedule it -> rotation().schedule(key, it);
-            case KeyChange.RemoveSchedule _ -> rotation().unschedule(key);
+            case KeyChange.SetSchedule it -> schedules().schedule(key, it);
+            case KeyChange.RemoveSchedule _ -> schedules().unschedule(key);
             case KeyChange.ScheduleDeletion it ->
                 access.refusal(allVersions(), Right.LIFECYCLE, Right.DESTROY)
                         .or(this::deletionByOperator)
@@ -111,8 +111,12 @@ final class KeyDecisions {
         return new ObjectDecisions(keys, clock.millis());
     }
 
-    private RotationDecisions rotation() {
-        return new RotationDecisions(access, clock);
+    private PromotionDecisions promotions() {
+        return new PromotionDecisions(access, clock);
+    }
+
+    private ScheduleDecisions schedules() {
+        return new ScheduleDecisions(access, clock);
     }
 
     private List<ObjectHandle> version() {
@@ -247,7 +251,7 @@ final class KeyDecisions {
                 disabled,
                 Stream.concat(
                         Stream.of(
-                                RotationDecisions.recording(version),
+                                RotationRules.recording(version),
                                 new TokenEvent.DeletionScheduled(version.series(), Optional.of(deletion))),
                         new KeyStateDecisions(keys).hold(disabled, KeyHold.DELETION, true)));
     }

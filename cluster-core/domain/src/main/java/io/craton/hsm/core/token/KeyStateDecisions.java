@@ -3,8 +3,8 @@ package io.craton.hsm.core.token;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyLifecycles;
-import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyHold;
@@ -15,6 +15,7 @@ import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,8 +25,6 @@ import java.util.stream.Stream;
 
 /** Decides a change of the state of a key, and of the keys that share its value. Pure. */
 final class KeyStateDecisions {
-    /** As many as a hold on a whole key can cover. */
-    private static final int MAX_KEYS_OF_ALL_VERSIONS = VersionLedger.MAX_VERSIONS * Key.MAX_PARTS;
 
     private final TokenKeys keys;
     private final TokenState state;
@@ -82,7 +81,10 @@ final class KeyStateDecisions {
                 .flatMap(Function.identity())
                 .distinct()
                 .filter(mayCover)
-                .limit(KeyStates.MAX_KEYS_AT_ONCE)
+                .limit(
+                        change.to() == KeyState.COMPROMISED
+                                ? KeyChange.SetState.MAX_COVERED
+                                : KeyStates.MAX_KEYS_AT_ONCE)
                 .filter(each -> change.to() != KeyState.ACTIVE || !isSuspendedAfter(each, liftsMillis))
                 .toList();
         return change(key, covered, change, liftsMillis);
@@ -137,7 +139,7 @@ final class KeyStateDecisions {
                 .distinct()
                 .filter(mayCover)
                 .filter(each -> !activates || !isSuspendedAfter(each, liftsMillis))
-                .limit(MAX_KEYS_OF_ALL_VERSIONS)
+                .limit(KeyChange.SetState.MAX_COVERED)
                 .toList();
         return recording(covered, change, StateChange.Effect.IMMEDIATE);
     }
@@ -146,6 +148,7 @@ final class KeyStateDecisions {
     private Stream<ObjectHandle> leakedWith(ObjectHandle main, StateChange change) {
         return change.to() == KeyState.COMPROMISED && change.by().user().isOperator()
                 ? keys.withValueOf(main)
+                        .sorted(Comparator.comparing(it -> states().of(it).state() == KeyState.COMPROMISED))
                 : Stream.empty();
     }
 
@@ -231,7 +234,7 @@ final class KeyStateDecisions {
                 .distinct()
                 .filter(part ->
                         states().of(part).holds().contains(hold) != isPlaced || (isPlaced && hold == KeyHold.OPERATOR))
-                .gather(Gatherers.windowFixed(MAX_KEYS_OF_ALL_VERSIONS))
+                .gather(Gatherers.windowFixed(KeyChange.SetState.MAX_COVERED))
                 .map(changed -> new TokenEvent.HoldChanged(List.copyOf(changed), hold, isPlaced));
     }
 

@@ -13,6 +13,7 @@ import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.ObjectRefusal;
+import io.craton.hsm.core.key.Precondition;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.object.ObjectName;
 import io.craton.hsm.core.object.Placeholder;
@@ -173,7 +174,7 @@ final class KeyTransaction {
     /** The token as the steps so far leave it. */
     KeyAccess access() {
         for (; applied < events.size(); applied++) {
-            keys = new TokenKeys(TokenMachine.evolve(keys.state(), events.get(applied)), keys.reader());
+            keys = keys.after(events.get(applied));
         }
         return new KeyAccess(keys, by);
     }
@@ -207,7 +208,9 @@ final class KeyTransaction {
             return now.sees(part) ? Outcome.done(part) : Outcome.refused(KeyRefusal.NO_SUCH_KEY);
         }
         KeyViews views = new KeyViews(now.keys(), by, clock);
-        KeyQuestion.Answer answer = views.answer(new KeyQuestion.Find(wanted.selector()));
+        boolean needsAll = wanted.version().isPresent()
+                || wanted.preconditions().stream().anyMatch(Precondition::needsAllVersions);
+        KeyQuestion.Answer answer = views.find(wanted.selector(), needsAll ? views::whole : views::brief);
         if (answer instanceof KeyQuestion.Refused(Fault fault, var reason)) {
             return new Outcome.Refused<>(fault, reason);
         }
@@ -289,7 +292,7 @@ final class KeyTransaction {
             case KeyChange.RequireAbsent it -> absent(it.other());
             case KeyChange.Independent it -> apply(it);
             case KeyChange.Promote it ->
-                new RotationDecisions(access(), clock)
+                new PromotionDecisions(access(), clock)
                         .promotion(key, it)
                         .flatMap(step -> applyOne(step.key(), step.change()));
             case KeyChange.SetAttributes it -> setAttributes(key, it);
@@ -320,7 +323,7 @@ final class KeyTransaction {
                         .flatMap(it -> it instanceof TokenEvent.KeyEvent key ? key.written().stream() : Stream.empty())
                         .mapToLong(StoredObject::bytes)
                         .sum();
-        Outcome<Result> outcome = bytes > RotationDecisions.MAX_ATTRIBUTE_BYTES
+        Outcome<Result> outcome = bytes > RotationRules.MAX_ATTRIBUTE_BYTES
                 ? Outcome.refused(Fault.DEVICE_MEMORY)
                 : applyOne(object, change);
         if (outcome.isDone() || !change.isOptional() || outcome.isRefused(ObjectRefusal.OUTDATED)) {

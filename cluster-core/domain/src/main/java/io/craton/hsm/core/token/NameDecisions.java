@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -40,11 +41,13 @@ record NameDecisions(TokenKeys keys) {
     /**
      * Why a new object cannot have its label or identity.
      *
+     * @param fingerprint see {@link ObjectReader#fingerprint}
      * @param mayDestroy whether the creator may destroy an existing object
      */
-    Optional<KeyRefusal> creationRefusal(Part created, Predicate<Part> mayDestroy) {
+    Optional<KeyRefusal> creationRefusal(
+            Part created, Supplier<Optional<Octets>> fingerprint, Predicate<Part> mayDestroy) {
         Attributes claims = created.attributes();
-        Optional<Part> predecessor = predecessorOf(created).filter(mayDestroy);
+        Optional<Part> predecessor = predecessorOf(created, fingerprint).filter(mayDestroy);
         if (claims.has(AttributeType.VENDOR_KEY_UID) && predecessor.isEmpty()) {
             return Optional.of(KeyRefusal.OTHER_IDENTITY);
         }
@@ -72,12 +75,12 @@ record NameDecisions(TokenKeys keys) {
     }
 
     /** A key whose value is imported later takes its identity from its placeholder, and can pass it back to one. */
-    private Optional<Part> predecessorOf(Part created) {
+    private Optional<Part> predecessorOf(Part created, Supplier<Optional<Octets>> fingerprint) {
         List<Part> holders = keys.withUid(created.bytes(AttributeType.VENDOR_KEY_UID))
                 .limit(2)
                 .toList();
         return holders.stream()
-                .filter(it -> holders.size() == 1 && (fills(created, it) || withdraws(created, it)))
+                .filter(it -> holders.size() == 1 && (fills(created, fingerprint.get(), it) || withdraws(created, it)))
                 .filter(it -> StableIdentity.permanentNameOf(it.attributes())
                         .equals(StableIdentity.permanentNameOf(created.attributes())))
                 .findFirst();
@@ -107,25 +110,27 @@ record NameDecisions(TokenKeys keys) {
                                         .isEmpty());
     }
 
-    /** A placeholder that has had a value accepts only the same one again. */
-    private static boolean fills(Part key, Part placeholder) {
+    /** A placeholder that has had a value accepts only the same one again. Those of version 1.0.0 have no fingerprint. */
+    private static boolean fills(Part key, Optional<Octets> fingerprint, Part placeholder) {
         return standsFor(placeholder, key)
-                && (!placeholder.attributes().has(AttributeType.VENDOR_IMPORT_CHECK) || awaits(placeholder, key));
+                && (!placeholder.attributes().has(AttributeType.VENDOR_IMPORT_CHECK)
+                        || awaits(placeholder, key, fingerprint)
+                        || awaits(placeholder, key, Optional.empty()));
     }
 
     /** Only a key that has filled a placeholder can return to one. */
-    private static boolean withdraws(Part placeholder, Part key) {
+    private boolean withdraws(Part placeholder, Part key) {
         return standsFor(placeholder, key)
                 && key.attributes().has(AttributeType.VENDOR_IMPORT_CHECK)
-                && awaits(placeholder, key);
+                && awaits(placeholder, key, keys.fingerprintOf(key.handle()));
     }
 
     private static boolean standsFor(Part placeholder, Part key) {
         return Placeholder.IMPORT.marks(placeholder.attributes()) && isSecretOrPrivateKey(key);
     }
 
-    private static boolean awaits(Part placeholder, Part key) {
-        return StableIdentity.importCheckOf(key.attributes())
+    private static boolean awaits(Part placeholder, Part key, Optional<Octets> fingerprint) {
+        return StableIdentity.importCheckOf(key.attributes(), fingerprint)
                 .filter(placeholder.bytes(AttributeType.VENDOR_IMPORT_CHECK)::equals)
                 .isPresent();
     }
@@ -343,7 +348,7 @@ record NameDecisions(TokenKeys keys) {
                                 .orElseThrow()
                                 .bytes())
                         .sum()
-                > RotationDecisions.MAX_ATTRIBUTE_BYTES) {
+                > RotationRules.MAX_ATTRIBUTE_BYTES) {
             return Decision.refused(KeyRefusal.TOO_LARGE_TO_RENAME);
         }
         List<StoredObject> objects = renamed.stream()

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.token;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.aws.AwsKeyInfo;
 import io.craton.hsm.core.aws.AwsRefusal;
@@ -50,7 +51,15 @@ record PlaceholderDecisions(KeyTransaction transaction, KeyCommand.Create comman
                         info.spec().spec, info.purposes().getFirst())
                 .toBuilder()
                 .putText(AttributeType.LABEL, info.id() + Placeholder.IMPORT_SUFFIX)
-                .put(AttributeType.VENDOR_IMPORT_CHECK, key.main().bytes(AttributeType.VENDOR_IMPORT_CHECK))
+                .put(
+                        AttributeType.VENDOR_IMPORT_CHECK,
+                        StableIdentity.importCheckOf(
+                                        key.main().attributes(),
+                                        transaction
+                                                .access()
+                                                .keys()
+                                                .fingerprintOf(key.main().handle()))
+                                .orElse(Octets.EMPTY))
                 .build();
         return KeyTransaction.each(hiddenPlaceholders(key), it -> transaction.apply(it, DESTROY))
                 .flatMap(_ -> liftExpiry(key.current()))

@@ -141,6 +141,19 @@ public sealed interface TokenCommand {
      */
     record BlankToken(String serial, RequestId by) implements TokenCommand {}
 
+    /** An operator's deletion of the token with this serial number, or what follows it. Idempotent. */
+    sealed interface OfDeletion extends TokenCommand {
+        String serial();
+    }
+
+    /** As {@link BlankToken}, but a token that has objects can be brought back. */
+    record DeleteToken(String serial, TokenDeletion deletion) implements OfDeletion {}
+
+    record UndeleteToken(String serial, String label, RequestId by) implements OfDeletion {}
+
+    /** Erases a deleted token before its time. */
+    record PurgeToken(String serial, RequestId by) implements OfDeletion {}
+
     /**
      * An operator creates a token with both PINs. Refused with ACTION_PROHIBITED if the slot does not hold what the
      * operator expects.

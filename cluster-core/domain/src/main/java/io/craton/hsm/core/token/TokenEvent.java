@@ -90,6 +90,12 @@ public sealed interface TokenEvent {
      */
     record TokenBlanked(RequestId by) implements TokenEvent {}
 
+    /** The token keeps its slot and all that it has, but nobody can use it. */
+    record TokenDeleted(TokenDeletion deletion) implements TokenEvent {}
+
+    /** @param by the operator's request */
+    record TokenUndeleted(RequestId by) implements TokenEvent {}
+
     /**
      * An operator has set the label, the minimum length of new PINs and the policy.
      *

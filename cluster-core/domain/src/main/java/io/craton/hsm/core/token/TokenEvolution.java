@@ -43,6 +43,8 @@ final class TokenEvolution {
             case TokenEvent.PinUnlocked it -> TokenRecovery.unlocked(state, it.role());
             case TokenEvent.UnattendedChanged it -> unattendedChanged(state, it);
             case TokenEvent.TokenBlanked _ -> TokenRecovery.blanked(state);
+            case TokenEvent.TokenDeleted it -> TokenDeletions.marked(state, Optional.of(it.deletion()));
+            case TokenEvent.TokenUndeleted _ -> TokenDeletions.marked(state, Optional.empty());
             case TokenEvent.TokenConfigured it -> configured(state, it);
             case TokenEvent.SessionOpened it -> sessionOpened(state, it);
             case TokenEvent.SessionsRenumbered it -> state.withSessionCounter(it.counter());
@@ -278,7 +280,8 @@ final class TokenEvolution {
                 .toList();
         return state.withObjects(objects)
                 .withLoginKey(state.loginKey().map(it.loginKey()::orElse))
-                .withUnattended(state.unattended()
+                .withUnattended(state.occupant()
+                        .flatMap(Identity::unattended)
                         .map(kept -> it.unattendedKey().map(kept::withDataKey).orElse(kept)));
     }
 

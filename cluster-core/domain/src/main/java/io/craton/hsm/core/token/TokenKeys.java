@@ -70,6 +70,15 @@ public final class TokenKeys {
         this.reader = reader.in(state);
     }
 
+    /** The keys as an event leaves them. */
+    TokenKeys after(TokenEvent event) {
+        TokenKeys next = new TokenKeys(TokenEvolution.evolve(state, event), reader);
+        if (next.versions().versions() == versions().versions()) {
+            next.lastSeries = lastSeries;
+        }
+        return next;
+    }
+
     public TokenState state() {
         return state;
     }
@@ -237,7 +246,17 @@ public final class TokenKeys {
                 .filter(other -> fingerprintOf(other).equals(fingerprint));
     }
 
-    private Optional<Octets> fingerprintOf(ObjectHandle key) {
+    /** Reads the value only if some key of the token has reached the limit. */
+    boolean hasUsedUpIvs(Part key) {
+        EncryptionLedger counts = state.encryptions();
+        return key.is(ObjectClass.SECRET_KEY)
+                && counts.isAnyExhausted(TokenLimits.MAX_ENCRYPTIONS)
+                && fingerprintOf(key.handle())
+                        .filter(it -> counts.isExhausted(it, TokenLimits.MAX_ENCRYPTIONS))
+                        .isPresent();
+    }
+
+    Optional<Octets> fingerprintOf(ObjectHandle key) {
         return state.outline(key).flatMap(reader::fingerprint);
     }
 
@@ -282,7 +301,11 @@ public final class TokenKeys {
     }
 
     Optional<VersionRecord> inStage(ObjectHandle object, Key.Stage stage) {
-        return seriesOf(object).stream().filter(it -> it.stage() == stage).findFirst();
+        return Optional.of(versionOf(object))
+                .filter(it -> it.stage() == stage)
+                .or(() -> seriesOf(object).stream()
+                        .filter(it -> it.stage() == stage)
+                        .findFirst());
     }
 
     /** Empty unless all parts are readable. */

@@ -89,6 +89,7 @@ public final class TokenMachine {
                         .orElseGet(Decision::unchanged);
             case TokenCommand.UnlockPin it -> TokenRecovery.unlockPin(state, it);
             case TokenCommand.BlankToken it -> TokenRecovery.blank(state, it);
+            case TokenCommand.OfDeletion it -> TokenDeletions.decide(state, it);
             case TokenCommand.CreateToken it -> TokenManagement.create(state, it);
             case TokenCommand.ConfigureToken it -> TokenManagement.configure(state, it);
             case TokenCommand.ReserveEncryptions it -> EncryptionLedger.reserve(state, it);
@@ -156,6 +157,9 @@ public final class TokenMachine {
     private static Decision<TokenEvent> initialize(TokenState state, TokenCommand.InitializeToken it) {
         if (state.blockingSessionCount() > 0) {
             return Decision.refused(Fault.SESSION_EXISTS);
+        }
+        if (state.deletion().isPresent()) {
+            return Decision.refused(Fault.ACTION_PROHIBITED);
         }
         if (it.blank() && state.identity().isPresent()) {
             // Another request initialised the token first, and this request's SO PIN was never checked.

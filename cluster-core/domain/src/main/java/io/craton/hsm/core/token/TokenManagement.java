@@ -16,7 +16,8 @@ final class TokenManagement {
 
     /** The events are written together, so a crash never leaves a token without its user PIN, its mode or its device. */
     static Decision<TokenEvent> create(TokenState state, TokenCommand.CreateToken it) {
-        if (!state.identity().map(Identity::serial).orElse("").equals(it.replaces())) {
+        if (state.deletion().isPresent()
+                || !state.identity().map(Identity::serial).orElse("").equals(it.replaces())) {
             return Decision.refused(Fault.ACTION_PROHIBITED);
         }
         if (state.blockingSessionCount() > 0) {
@@ -76,7 +77,7 @@ final class TokenManagement {
                         new TokenEvent.TokenConfigured(label, minPinBytes, policy, it.by()), Result.NOTHING);
     }
 
-    private static boolean isValid(String label, int minPinBytes) {
+    static boolean isValid(String label, int minPinBytes) {
         return label.getBytes(StandardCharsets.UTF_8).length <= TokenLimits.MAX_LABEL_BYTES
                 && (minPinBytes == 0
                         || (minPinBytes >= TokenLimits.MIN_PIN_BYTES && minPinBytes <= TokenLimits.MAX_MIN_PIN_BYTES));

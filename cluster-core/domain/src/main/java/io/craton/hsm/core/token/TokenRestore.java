@@ -30,7 +30,7 @@ public final class TokenRestore {
                 .filter(it -> it.request().equals(event.by()))
                 .isPresent();
         boolean isCurrent = isOurs && following.equals(after(state.objectCounter()));
-        if (state.identity().isPresent()) {
+        if (state.occupant().isPresent()) {
             return isOurs && event.step() instanceof RestoreStep.Finish
                     ? Decision.unchanged()
                     : Decision.refused(Fault.ACTION_PROHIBITED);

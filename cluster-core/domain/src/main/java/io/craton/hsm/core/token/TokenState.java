@@ -32,7 +32,7 @@ import org.pcollections.TreePMap;
  * The replicated state of the token in one slot. Immutable; only {@link TokenMachine#evolve} creates new states.
  * What grows with the number of objects is in {@link Table}s, so reading it may block on the disk (ADR 33).
  *
- * @param identity empty until the token is initialised
+ * @param occupant empty until the token is initialised; see {@link #identity}
  * @param stored the {@link #objects}, and the deleted ones that are not erased yet
  * @param catalog follows from the objects, like {@code outlines} and {@code counts}
  * @param loginKey the data key, sealed under a secret that is not replicated and under the cluster key; present exactly
@@ -46,7 +46,7 @@ import org.pcollections.TreePMap;
  */
 public record TokenState(
         SlotId slot,
-        Optional<Identity> identity,
+        Optional<Identity> occupant,
         Table<ObjectHandle, StoredObject> stored,
         Table<ObjectHandle, StoredObject> outlines,
         ObjectCatalog catalog,
@@ -69,6 +69,7 @@ public record TokenState(
      *
      * @param minPinBytes the minimum length of new PINs; 0 if the token has none of its own
      * @param unattended empty if only the PINs open the data key
+     * @param deletion present from the deletion of the token until it is erased or brought back
      */
     public record Identity(
             String label,
@@ -77,7 +78,8 @@ public record TokenState(
             Optional<PinRecord> userPin,
             int minPinBytes,
             TokenPolicy policy,
-            Optional<UnattendedState> unattended) {
+            Optional<UnattendedState> unattended,
+            Optional<TokenDeletion> deletion) {
         /** An attended token. */
         public Identity(
                 String label,
@@ -86,17 +88,23 @@ public record TokenState(
                 Optional<PinRecord> userPin,
                 int minPinBytes,
                 TokenPolicy policy) {
-            this(label, serial, soPin, userPin, minPinBytes, policy, Optional.empty());
+            this(label, serial, soPin, userPin, minPinBytes, policy, Optional.empty(), Optional.empty());
         }
 
         Identity with(String newLabel, int newMinPinBytes, TokenPolicy newPolicy) {
-            return new Identity(newLabel, serial, soPin, userPin, newMinPinBytes, newPolicy, unattended);
+            return new Identity(newLabel, serial, soPin, userPin, newMinPinBytes, newPolicy, unattended, deletion);
+        }
+
+        Identity with(Optional<UnattendedState> newUnattended, Optional<TokenDeletion> newDeletion) {
+            return new Identity(label, serial, soPin, userPin, minPinBytes, policy, newUnattended, newDeletion);
         }
 
         Identity withPin(Role role, PinRecord pin) {
             return switch (role) {
-                case SECURITY_OFFICER -> new Identity(label, serial, pin, userPin, minPinBytes, policy, unattended);
-                case USER -> new Identity(label, serial, soPin, Optional.of(pin), minPinBytes, policy, unattended);
+                case SECURITY_OFFICER ->
+                    new Identity(label, serial, pin, userPin, minPinBytes, policy, unattended, deletion);
+                case USER ->
+                    new Identity(label, serial, soPin, Optional.of(pin), minPinBytes, policy, unattended, deletion);
             };
         }
 
@@ -160,6 +168,15 @@ public record TokenState(
                 lifecycles);
     }
 
+    /** Empty unless the slot has a token that can be used. Without one, no object is visible and no session opens. */
+    public Optional<Identity> identity() {
+        return occupant.filter(it -> it.deletion().isEmpty());
+    }
+
+    public Optional<TokenDeletion> deletion() {
+        return occupant.flatMap(Identity::deletion);
+    }
+
     public Optional<ApplicationState> application(ApplicationId id) {
         return Optional.ofNullable(applications.get(id));
     }
@@ -215,11 +232,11 @@ public record TokenState(
 
     /** The token's own minimum length of new PINs; 0 if it has none. */
     public int minPinBytes() {
-        return identity.map(Identity::minPinBytes).orElse(0);
+        return identity().map(Identity::minPinBytes).orElse(0);
     }
 
     public TokenPolicy policy() {
-        return identity.map(Identity::policy).orElse(TokenPolicy.DEFAULT);
+        return identity().map(Identity::policy).orElse(TokenPolicy.DEFAULT);
     }
 
     public Optional<DeviceBinding> device() {
@@ -227,7 +244,7 @@ public record TokenState(
     }
 
     public Optional<UnattendedState> unattended() {
-        return identity.flatMap(Identity::unattended);
+        return identity().flatMap(Identity::unattended);
     }
 
     /** Whether the leader can open private objects. This does not say who may see them. */
@@ -243,7 +260,7 @@ public record TokenState(
     /** The one PIN that the token accepts from this owner for the role. Empty if it is not set, or is revoked. */
     public Optional<PinRecord> pin(Role role, OwnerId owner) {
         Optional<ApplicationPin> own = applicationPin(owner).filter(_ -> role == Role.USER);
-        return own.isPresent() ? own.get().pin() : identity.flatMap(it -> it.pin(role));
+        return own.isPresent() ? own.get().pin() : identity().flatMap(it -> it.pin(role));
     }
 
     /** Changes the PIN that {@link #pin} returns. */
@@ -256,14 +273,13 @@ public record TokenState(
 
     /** Changes the user PIN or the SO PIN, if it is set. */
     TokenState withPin(Role role, UnaryOperator<PinRecord> change) {
-        return identity.flatMap(it -> it.pin(role).map(pin -> with(it.withPin(role, change.apply(pin)))))
+        return identity()
+                .flatMap(it -> it.pin(role).map(pin -> with(it.withPin(role, change.apply(pin)))))
                 .orElse(this);
     }
 
     TokenState withUnattended(Optional<UnattendedState> changed) {
-        return identity.map(it -> with(new Identity(
-                        it.label(), it.serial(), it.soPin(), it.userPin(), it.minPinBytes(), it.policy(), changed)))
-                .orElse(this);
+        return occupant.map(it -> with(it.with(changed, it.deletion()))).orElse(this);
     }
 
     public int sessionCount() {
@@ -424,7 +440,7 @@ public record TokenState(
 
     /** The next state while it is being changed. */
     private final class Draft {
-        Optional<Identity> identity = identity();
+        Optional<Identity> identity = occupant();
         Table<ObjectHandle, StoredObject> objects = stored();
         Table<ObjectHandle, StoredObject> outlines = outlines();
         ObjectCatalog catalog = catalog();

@@ -21,6 +21,7 @@ import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.VersionLabels;
 import java.util.List;
@@ -111,12 +112,30 @@ record Undeletion(KeyTransaction transaction) {
                         Stream.of(new TokenEvent.ObjectsUndeleted(
                                 objects, transaction.clock().epoch())))
                 .flatMap(_ -> KeyTransaction.each(parts, this::rejoin))
+                .flatMap(_ -> write(main, objects.stream().flatMap(this::compromisedMeanwhile)))
                 .flatMap(_ -> others.isEmpty() ? Outcome.done(Result.NOTHING) : join(main, others, deletion))
                 .flatMap(_ -> name.map(it -> transaction.apply(main, new KeyChange.Rename(it)))
                         .orElseGet(() -> Outcome.done(Result.NOTHING)))
                 .flatMap(_ -> Outcome.enforce(new NameDecisions(keys())
                         .returnRefusal(main, deletion.by().atMillis())))
                 .flatMap(_ -> withoutNamesakes(main, objects, deletion));
+    }
+
+    /** While it was deleted, an operator may have marked another key with its value. */
+    private Stream<TokenEvent> compromisedMeanwhile(ObjectHandle object) {
+        TokenKeys keys = keys();
+        return keys.part(object).filter(it -> it.is(ObjectClass.PRIVATE_KEY) || it.is(ObjectClass.SECRET_KEY)).stream()
+                .flatMap(it -> Stream.concat(keys.sharingValueWith(it), keys.withValueOf(object)))
+                .filter(other -> !other.equals(object)
+                        && keys.state()
+                                .outline(other)
+                                .flatMap(StoredObject::material)
+                                .isPresent())
+                .flatMap(other -> keys.state().lifecycles().states().of(other).last().stream())
+                .filter(it -> it.to() == KeyState.COMPROMISED && it.by().user().isOperator())
+                .limit(1)
+                .map(it -> new TokenEvent.KeyStatesChanged(
+                        keys.keysOf(object).toList(), it, StateChange.Effect.IMMEDIATE));
     }
 
     /** A public key or certificate that another key has adopted meanwhile stays there. */
@@ -175,7 +194,7 @@ record Undeletion(KeyTransaction transaction) {
         return write(
                 main,
                 Stream.of(
-                                Stream.of(RotationDecisions.recording(new VersionRecord(
+                                Stream.of(RotationRules.recording(new VersionRecord(
                                         main,
                                         own.series(),
                                         own.number(),

@@ -45,10 +45,11 @@ public record UsageLedger(
     }
 
     public KeyStatistics of(ObjectHandle key) {
-        return new KeyStatistics(
-                key,
-                totals.find(key).orElse(KeyTotals.NONE),
-                histories.find(key).orElse(RecentKeyUse.NONE));
+        return new KeyStatistics(key, totalsOf(key), histories.find(key).orElse(RecentKeyUse.NONE));
+    }
+
+    public KeyTotals totalsOf(ObjectHandle key) {
+        return totals.find(key).orElse(KeyTotals.NONE);
     }
 
     public Optional<KeyUser> creatorOf(ObjectHandle object) {

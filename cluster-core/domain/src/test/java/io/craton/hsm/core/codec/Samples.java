@@ -52,6 +52,7 @@ import io.craton.hsm.core.token.RecordedResult;
 import io.craton.hsm.core.token.RestoreStep;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenDeletion;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenLimits;
@@ -126,6 +127,14 @@ final class Samples {
             new TokenEvent.TokenConfigured(
                     "täst", 12, new TokenPolicy(KeyPolicy.COMPATIBLE, List.of(Exemption.values())), CAUSE.request()),
             new TokenEvent.TokenBlanked(CAUSE.request()),
+            new TokenEvent.TokenDeleted(new TokenDeletion(
+                    CAUSE.request(),
+                    new UserAndTime(new KeyUser("anne", true), 5),
+                    7,
+                    List.of(new TokenDeletion.FormerGrant(
+                            CAUSE.request().application().owner(), "slot=1 keys=all allow=use")),
+                    List.of(new TokenDeletion.FormerRule("access", 2)))),
+            new TokenEvent.TokenUndeleted(CAUSE.request()),
             new TokenEvent.Restoring(CAUSE.request(), new RestoreStep.Begin(3)),
             new TokenEvent.Restoring(
                     CAUSE.request(),

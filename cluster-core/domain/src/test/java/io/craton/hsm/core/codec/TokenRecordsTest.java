@@ -71,7 +71,7 @@ final class TokenRecordsTest {
 
         assertThat(TokenRecords.head(large)).hasSizeLessThan(512);
         assertThat(RecordChanges.of(TokenRecords.tables(created(large, 501))).records())
-                .hasSize(4);
+                .hasSize(6);
     }
 
     @Test
@@ -112,7 +112,7 @@ final class TokenRecordsTest {
 
     @Test
     void saltsTermsAndFingerprintsAlsoAfterTheTokenWasBlanked() {
-        assertThat(hiddenKeys(SALT)).hasSize(4).doesNotContainAnyElementsOf(hiddenKeys(Salt.NONE));
+        assertThat(hiddenKeys(SALT)).hasSize(6).doesNotContainAnyElementsOf(hiddenKeys(Salt.NONE));
     }
 
     private static List<Octets> hiddenKeys(Salt salt) {

@@ -123,6 +123,8 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.DeletionScheduled _,
                     TokenEvent.TokenConfigured _,
                     TokenEvent.TokenBlanked _,
+                    TokenEvent.TokenDeleted _,
+                    TokenEvent.TokenUndeleted _,
                     TokenEvent.Resealed _ -> Optional.empty();
             case TokenEvent.ObjectsCreated it -> it.cause();
             case TokenEvent.ObjectChanged it -> Optional.of(it.cause());

@@ -52,6 +52,7 @@ final class KeyHistoryTest {
         String value;
         boolean isSuspended;
         boolean isStoppedForGood;
+        boolean isCompromised;
         KeyUser disabledBy;
         boolean isDisabledByOperator;
 
@@ -195,7 +196,10 @@ final class KeyHistoryTest {
 
     private void compromise(ModelObject it) {
         require(it, new KeyChange.SetState(KeyState.COMPROMISED, "", 0, false, true));
-        withValuesOf(it.key).forEach(other -> other.root().isStoppedForGood = true);
+        withValuesOf(it.key).forEach(other -> {
+            other.root().isStoppedForGood = true;
+            other.isCompromised = true;
+        });
     }
 
     private void disableOrEnable(ModelObject it) {
@@ -312,6 +316,12 @@ final class KeyHistoryTest {
         assertThat(isBack).as(() -> "the last of " + history).isEqualTo(hasOriginals);
         if (isBack) {
             objects.forEach(it -> it.key.awaitsDeletion = false);
+            objects.stream()
+                    .filter(it -> live.stream().anyMatch(other -> other.isCompromised && other.value.equals(it.value)))
+                    .forEach(it -> {
+                        it.isCompromised = true;
+                        it.isStoppedForGood = true;
+                    });
             live.addAll(deleted.remove(id));
             live.sort(Comparator.comparing(it -> it.handle));
         }

@@ -78,6 +78,17 @@ final class UndeletionTest {
     }
 
     @Test
+    void aKeyWhoseValueWasCompromisedMeanwhileComesBackCompromised() {
+        ObjectHandle second = token.create(SHOP, "imported-again", "first");
+        done(web, new KeyChange.Destroy(true));
+        done(second, new KeyChange.SetState(KeyState.COMPROMISED, "leaked", 0));
+
+        done(web, UNDELETE);
+
+        assertThat(token.key(web).state()).isEqualTo(KeyState.COMPROMISED);
+    }
+
+    @Test
     void aKeyDoesNotTakeBackTheIdOfItsSuccessor() {
         done(web, new KeyChange.Destroy(true));
         token.create(SHOP, "web", "other");

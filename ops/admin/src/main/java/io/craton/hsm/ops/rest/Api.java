@@ -55,6 +55,7 @@ import io.craton.hsm.ops.route.operator.SignInResource;
 import io.craton.hsm.ops.route.token.DeviceResource;
 import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
+import io.craton.hsm.ops.route.token.TokenDeletionResource;
 import io.craton.hsm.ops.route.token.TokenResource;
 import io.craton.hsm.ops.route.token.UnattendedResource;
 import java.io.IOException;
@@ -134,6 +135,7 @@ public final class Api {
                         new DeviceResource(node).routes(),
                         new UnattendedResource(node).routes(),
                         new RecoveryResource(node).routes(),
+                        new TokenDeletionResource(node).routes(),
                         new TokenBackupResource(
                                         node, tokenFiles, configuration.backup().allowsTokenBackups())
                                 .routes(),

@@ -271,7 +271,8 @@ class ChecksTest {
                 64,
                 0,
                 Optional.empty(),
-                TokenPolicy.DEFAULT);
+                TokenPolicy.DEFAULT,
+                false);
         TokenDetails.PinStatus status = new TokenDetails.PinStatus(1, List.of());
         return new TokenDetails(
                 new TokenDescription(view, 0, 0, 0, 0, 0, 0, 0, 0, false),
@@ -281,7 +282,8 @@ class ChecksTest {
                 LimitWarnings.NONE,
                 List.of(),
                 false,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     @Test
@@ -299,7 +301,8 @@ class ChecksTest {
                         LimitWarnings.NONE,
                         List.copyOf(uses),
                         false,
-                        List.of())),
+                        List.of(),
+                        Optional.empty())),
                 0);
 
         check.refresh(1, 0);
@@ -325,7 +328,15 @@ class ChecksTest {
         PinCheck check = new PinCheck(
                 () -> Optional.of(new TokenSlots(List.of(new SlotId(0)), List.of())),
                 _ -> Optional.of(new TokenDetails(
-                        clear.description(), 3, clear.userPin(), clear.soPin(), limits, List.of(), false, List.of())),
+                        clear.description(),
+                        3,
+                        clear.userPin(),
+                        clear.soPin(),
+                        limits,
+                        List.of(),
+                        false,
+                        List.of(),
+                        Optional.empty())),
                 0);
         check.refresh(1, 0);
         AlertTracker tracker = new AlertTracker(Duration.ZERO, 0);

@@ -201,6 +201,11 @@ public final class FakeAdmin implements AdminService {
             }
 
             @Override
+            public Outcome<Unit> changeDeletion(SlotId slot, TokenCommand.OfDeletion command, long deadlineNanos) {
+                return tokens.changeDeletion(slot, command, deadlineNanos);
+            }
+
+            @Override
             public Outcome<Unit> setUnattended(
                     SlotId slot, UserPinProof proof, boolean isUnattended, long deadlineNanos) {
                 return tokens.setUnattended(slot, proof, isUnattended, deadlineNanos);

@@ -51,6 +51,7 @@ import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.key.UsageResource;
 import io.craton.hsm.ops.route.token.DeviceResource;
 import io.craton.hsm.ops.route.token.SlotResource;
+import io.craton.hsm.ops.route.token.TokenDeletionResource;
 import io.craton.hsm.ops.route.token.TokenResource;
 import io.craton.hsm.ops.route.token.UnattendedResource;
 import java.nio.charset.StandardCharsets;
@@ -128,6 +129,7 @@ public final class KeyFixture implements AutoCloseable {
         return Stream.of(
                         new SlotResource(fixture).routes(),
                         new TokenResource(fixture).routes(),
+                        new TokenDeletionResource(fixture).routes(),
                         new DeviceResource(fixture).routes(),
                         new UnattendedResource(fixture).routes(),
                         KeyRoutes.all(fixture),
@@ -168,6 +170,16 @@ public final class KeyFixture implements AutoCloseable {
         Refusal.valueOf(once(session -> new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, key)));
         fixture.node.setPolicy(token, TokenPolicy.DEFAULT);
         return labelled(label);
+    }
+
+    /** Deletes the token with one key in it. Returns its serial number. */
+    public String deleteToken() {
+        generate("aes", "kept");
+        withAllSlots();
+        Refusal.valueOf(fixture.hsm.ask(next(), new HsmRequest.CloseSession(session)));
+        String serial = fixture.node.token(new SlotId(slot)).view().serial();
+        done(asSecurityOfficer(AdminOperation.TOKEN_DESTROY, Map.of("serial", serial)));
+        return serial;
     }
 
     public String labelled(String label) {

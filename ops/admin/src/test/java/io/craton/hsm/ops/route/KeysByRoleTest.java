@@ -28,6 +28,7 @@ import io.craton.hsm.ops.route.key.InventoryResource;
 import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
+import io.craton.hsm.ops.route.token.TokenDeletionResource;
 import io.craton.hsm.ops.route.token.TokenResource;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -58,6 +59,7 @@ class KeysByRoleTest {
                     new SlotResource(fixture).routes(),
                     new TokenResource(fixture).routes(),
                     new RecoveryResource(fixture).routes(),
+                    new TokenDeletionResource(fixture).routes(),
                     new InventoryResource(fixture, "test").routes(),
                     KeyRoutes.all(fixture))
             .flatMap(List::stream)

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 /** The pages for tokens. Thread-safe. */
 record TokenPages(RouteCaller api, PageWriter writer) implements Area {
 
+    private static final String DELETED = "/deleted-tokens";
+
     @Override
     public void addTo(Routes routes) {
         routes.page("/slots", this::slots);
@@ -47,6 +49,16 @@ record TokenPages(RouteCaller api, PageWriter writer) implements Area {
         routes.change(change("pin-policy", TokenApi.SET_PIN_POLICY, ""));
         routes.change(change("unlock", TokenApi.UNLOCK_PIN, "PIN unlocked."));
         routes.change(Change.of("/slots/{slot}/blank", TokenApi.DESTROY, "/slots", "Token deleted."));
+        routes.page(DELETED, (request, _) -> deleted(request));
+        routes.change(change("undelete", TokenApi.UNDELETE, ""));
+        routes.change(Change.of("/slots/{slot}/purge", TokenApi.PURGE, DELETED, ""));
+    }
+
+    private Page deleted(SignedInRequest request) {
+        Frame frame = writer.frame(request, Section.TOKENS, "Deleted tokens", "craton-admin token deleted");
+        TokenApi.DeletedTokens found =
+                writer.require(api.call(request.caller(), TokenApi.LIST_DELETED, new Empty()), frame);
+        return writer.page("deleted-tokens.jte", frame, Map.of("found", found));
     }
 
     /** Sends only what the operator has changed in the form, so that an old page does not undo a later change. */

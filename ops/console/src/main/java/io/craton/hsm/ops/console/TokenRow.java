@@ -81,11 +81,18 @@ public record TokenRow(SlotView view) {
 
     /** What initialising or deleting the token destroys. */
     public String loss() {
+        return loss("This permanently destroys ");
+    }
+
+    public String lossByDeletion() {
+        return loss("This deletes ");
+    }
+
+    private String loss(String verb) {
         int sessions = token().sessions();
         return (token().objects() == 0
                         ? "The token has no objects."
-                        : "This permanently destroys " + token().contentsInWords() + "."
-                                + DeviceView.loss(token().device()))
+                        : verb + token().contentsInWords() + "." + DeviceView.loss(token().device()))
                 + (sessions == 0 ? "" : " Close its open sessions first (" + sessions + ").");
     }
 

@@ -46,10 +46,30 @@ class TokenPagesTest {
         }
     }
 
+    @Test
+    void listsADeletedTokenAndBringsItBack() throws IOException {
+        try (KeyFixture keys = new KeyFixture()) {
+            Routes routes = new Routes(keys.api);
+            new TokenPages(keys.api, new PageWriter(keys.node(), "test", Assets.load())).addTo(routes);
+            RouteCaller.Caller officer = new RouteCaller.Caller(KeyFixture.SECURITY_OFFICER, "192.0.2.2");
+            SignedInRequest request = new SignedInRequest(new ConsoleSession(officer, "form"), officer);
+            String serial = keys.deleteToken();
+
+            assertThat(page(routes, request, "/deleted-tokens", "0")).contains("/slots/0/undelete", serial, "1 key");
+            post(routes, request, "undelete", "label=&serial=" + serial);
+
+            assertThat(page(routes, request, "/deleted-tokens", "0")).doesNotContain(serial);
+            assertThat(page(routes, request, "/slots/{slot}", "0")).contains(serial, "1 key");
+        }
+    }
+
     private static void changePolicy(Routes routes, SignedInRequest request, String fields) {
-        try (Form form = Form.read(("shownKeyPolicy=strict&" + fields).getBytes(StandardCharsets.UTF_8))
-                .orElseThrow()) {
-            assertThat(Objects.requireNonNull(routes.forms().get("/slots/{slot}/policy"))
+        post(routes, request, "policy", "shownKeyPolicy=strict&" + fields);
+    }
+
+    private static void post(Routes routes, SignedInRequest request, String action, String fields) {
+        try (Form form = Form.read(fields.getBytes(StandardCharsets.UTF_8)).orElseThrow()) {
+            assertThat(Objects.requireNonNull(routes.forms().get("/slots/{slot}/" + action))
                             .handle(request.with(form), new PageParameters(Map.of("slot", "0"), Map.of(), false)))
                     .isInstanceOf(FormResult.Done.class);
         }

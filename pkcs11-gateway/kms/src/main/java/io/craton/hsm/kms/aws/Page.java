@@ -3,6 +3,7 @@ package io.craton.hsm.kms.aws;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.keys.KeyScan;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.token.KeyWording;
@@ -52,7 +53,7 @@ record Page<T>(List<T> items, @Nullable String next) {
         ObjectHandle after = new ObjectHandle(position(wanted, FoundObjects.START.value()));
         int[] count = {0};
         KmsRequest.reserveResult(KmsRequest.PAGE_BYTES);
-        KeyScan<T> found = KeyScan.of(keys, "", after, limit, key -> {
+        KeyScan<T> found = KeyScan.of(keys, KeyGroup.WITH_STAND_INS.brief(), "", after, limit, key -> {
             KmsRequest.reserveResult(KmsRequest.PAGE_BYTES + (long) Math.min(limit, count[0]++) * ITEM_BYTES);
             return item.apply(key).stream();
         });

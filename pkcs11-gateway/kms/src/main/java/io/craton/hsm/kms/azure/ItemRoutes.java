@@ -37,8 +37,12 @@ final class ItemRoutes {
             case SECRET -> KeyGroup.of(ObjectClass.DATA, ObjectClass.CERTIFICATE);
             case CERTIFICATE, CERTIFICATE_FILE -> KeyGroup.of(ObjectClass.CERTIFICATE);
         };
-        KeyPage page =
-                call.keys().page(group, new ObjectHandle(number(call, CURSOR, FoundObjects.START.value())), size(call));
+        KeyPage page = call.keys()
+                .page(
+                        group.brief(),
+                        "",
+                        new ObjectHandle(number(call, CURSOR, FoundObjects.START.value())),
+                        size(call));
         List<Item> items = page.keys().stream()
                 .filter(key -> key.isSoftDeleted() == isDeleted && !key.name().isEmpty())
                 .flatMap(key -> listed(holding(call, key), key).stream())

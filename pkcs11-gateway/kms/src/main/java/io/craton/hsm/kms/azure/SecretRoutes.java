@@ -60,7 +60,9 @@ final class SecretRoutes {
                 .toList();
         Octets bytes = Octets.wrap(value.getBytes(StandardCharsets.UTF_8));
         try {
-            return Item.changed(call, call.keys().secrets().putDescribed(call.name(), bytes, change.edits(), then))
+            return Item.changed(
+                            call,
+                            call.keys().secrets().briefly().putDescribed(call.name(), bytes, change.edits(), then))
                     .withValue(value);
         } catch (Refusal refusal) {
             throw refusal.is(KeyRefusal.OTHER_EXISTS)

@@ -5,6 +5,7 @@ import static io.craton.hsm.kms.aws.AwsClient.DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
@@ -13,6 +14,7 @@ import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
@@ -20,6 +22,8 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.StableIdentity;
+import io.craton.hsm.core.secret.Secret;
+import io.craton.hsm.crypto.seal.KeyFingerprint;
 import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.use.KeyEstablishment;
@@ -27,12 +31,15 @@ import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
 import io.craton.hsm.kms.vault.VaultClient;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.crypto.Cipher;
@@ -78,10 +85,44 @@ class AwsImportTest {
         assertThatThrownBy(() -> createPlaceholder(key)).hasMessage(KeyRefusal.RESTRICTION_LOST.text());
     }
 
+    @Test
+    void takesNoOtherValueWithTheSameCheckValue() throws GeneralSecurityException {
+        List<byte[]> values = withEqualCheckValues();
+        Reply parameters = announce(client, "k", "", OAEP);
+        importValue(parameters, values.getFirst()).ok();
+        Key key = client.stored("k");
+        assertThatThrownBy(() -> createPlaceholder(key, Optional.empty())).hasMessage(KeyRefusal.OTHER_IDENTITY.text());
+        new DeferredImport(fixture.keys(), "k").withdraw(KeyTarget.of(key));
+
+        importValue(parameters, values.getLast()).fails("IncorrectKeyMaterial");
+
+        importValue(parameters, values.getFirst()).ok();
+    }
+
+    private static List<byte[]> withEqualCheckValues() throws GeneralSecurityException {
+        Map<Octets, byte[]> tried = new HashMap<>();
+        Cipher cipher = Cipher.getInstance("AES/ECB/NoPadding");
+        for (int i = 0; ; i++) {
+            byte[] value = ByteBuffer.allocate(32).putInt(i).array();
+            cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(value, "AES"));
+            if (tried.put(Octets.copyOf(cipher.doFinal(new byte[16]), 0, 3), value) instanceof byte[] other) {
+                return List.of(other, value);
+            }
+        }
+    }
+
     private void createPlaceholder(Key key) {
+        try (Secret value = fixture.keys().secretMemory().take(VALUE.clone())) {
+            createPlaceholder(key, Optional.of(KeyFingerprint.of(value)));
+        }
+    }
+
+    private void createPlaceholder(Key key, Optional<Octets> fingerprint) {
         Attributes main = key.main().attributes();
         Attributes placeholder = Placeholder.IMPORT.attributes("aes-256 encrypt").toBuilder()
-                .put(AttributeType.VENDOR_IMPORT_CHECK, key.main().bytes(AttributeType.VENDOR_IMPORT_CHECK))
+                .put(
+                        AttributeType.VENDOR_IMPORT_CHECK,
+                        StableIdentity.importCheckOf(main, fingerprint).orElseThrow())
                 .build();
         fixture.keys()
                 .secrets()

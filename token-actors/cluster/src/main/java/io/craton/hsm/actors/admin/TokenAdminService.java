@@ -66,7 +66,8 @@ final class TokenAdminService implements TokenManager {
                         it.limits(),
                         it.previousVersions(),
                         it.isUnattended(),
-                        it.applicationPins()));
+                        it.applicationPins(),
+                        it.deleted()));
     }
 
     @Override
@@ -92,6 +93,11 @@ final class TokenAdminService implements TokenManager {
     @Override
     public Outcome<Outcome.Unit> configure(SlotId slot, TokenCommand.ConfigureToken settings, long deadlineNanos) {
         return change(slot, deadlineNanos, settings);
+    }
+
+    @Override
+    public Outcome<Outcome.Unit> changeDeletion(SlotId slot, TokenCommand.OfDeletion command, long deadlineNanos) {
+        return change(slot, deadlineNanos, command);
     }
 
     @Override

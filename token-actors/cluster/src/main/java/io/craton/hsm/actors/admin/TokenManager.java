@@ -26,6 +26,9 @@ public interface TokenManager {
     /** @return also TOKEN_NOT_INITIALIZED, and ACTION_PROHIBITED if the token has another serial number */
     Outcome<Outcome.Unit> configure(SlotId slot, TokenCommand.ConfigureToken settings, long deadlineNanos);
 
+    /** @return also SESSION_EXISTS, ARGUMENTS_BAD for another serial number, and ACTION_PROHIBITED if the slot has just changed */
+    Outcome<Outcome.Unit> changeDeletion(SlotId slot, TokenCommand.OfDeletion command, long deadlineNanos);
+
     /**
      * Makes the token unattended, or attended again. The caller closes the PIN, and afterwards evicts the application of
      * the request, for which the token keeps the result.

@@ -48,7 +48,10 @@ public final class Resealer {
     }
 
     private Optional<Octets> formerUnattendedKey(TokenState state) {
-        return state.unattended().map(UnattendedState::dataKey).filter(loginKeys::isFormer);
+        return state.occupant()
+                .flatMap(TokenState.Identity::unattended)
+                .map(UnattendedState::dataKey)
+                .filter(loginKeys::isFormer);
     }
 
     /** The number of objects and receipt keys under a former key. */

@@ -83,6 +83,8 @@ public final class EndedSessions implements AutoCloseable {
             // A token cannot be initialised or blanked while it has sessions.
             case TokenEvent.TokenInitialized _,
                     TokenEvent.TokenBlanked _,
+                    TokenEvent.TokenDeleted _,
+                    TokenEvent.TokenUndeleted _,
                     TokenEvent.PinUnlocked _,
                     TokenEvent.UnattendedChanged _,
                     TokenEvent.TokenConfigured _,

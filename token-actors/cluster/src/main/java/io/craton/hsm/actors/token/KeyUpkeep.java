@@ -7,6 +7,8 @@ import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.DeletionDecisions;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenConversion;
+import io.craton.hsm.core.token.TokenDeletions;
+import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -62,8 +64,14 @@ final class KeyUpkeep {
     }
 
     void eraseDue(TokenState state) {
-        if (!DeletionDecisions.eraseDue(state, clock.get()).equals(Decision.unchanged())) {
-            leader.change(now -> DeletionDecisions.eraseDue(now, clock.get()), (now, _) -> eraseDue(now));
+        if (!due(state).equals(Decision.unchanged())) {
+            leader.change(this::due, (now, _) -> eraseDue(now));
         }
+    }
+
+    private Decision<TokenEvent> due(TokenState state) {
+        return state.deletion().isPresent()
+                ? TokenDeletions.eraseDue(state, clock.get())
+                : DeletionDecisions.eraseDue(state, clock.get());
     }
 }

@@ -85,7 +85,7 @@ final class OrphanDetector {
     /** Cancels an abandoned restore. Its objects are invisible, but take space from the other tokens. */
     List<TokenEvent> cancellations(TokenState state, long nowNanos) {
         return state.initialization().stream()
-                .filter(_ -> state.identity().isEmpty() && nowNanos - restoreStepNanos > TIMEOUT.toNanos())
+                .filter(_ -> state.occupant().isEmpty() && nowNanos - restoreStepNanos > TIMEOUT.toNanos())
                 .<TokenEvent>map(it -> new TokenEvent.Restoring(it.request(), new RestoreStep.Cancel()))
                 .toList();
     }

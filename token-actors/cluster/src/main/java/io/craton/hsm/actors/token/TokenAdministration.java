@@ -3,6 +3,7 @@ package io.craton.hsm.actors.token;
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.view.ApplicationView;
+import io.craton.hsm.actors.view.DeletedToken;
 import io.craton.hsm.actors.view.PreviousVersionUse;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
@@ -64,7 +65,7 @@ final class TokenAdministration {
             case TokenMessage.DescribeToken _ -> new TokenReply.Described(describe(state));
             case TokenMessage.ReadLedger it ->
                 new TokenReply.LedgerRead(current.lifecycles().devices().page(it.device(), it.after()));
-            case TokenMessage.InspectToken _ -> new TokenReply.Inspected(inspect(state));
+            case TokenMessage.InspectToken _ -> new TokenReply.Inspected(inspect(state, deleted(current)));
             case TokenMessage.ListApplications it -> applications(state, it);
             case TokenMessage.ListSessions it -> sessions(state, it);
             case TokenMessage.ReadStatistics it -> new UsageReader(vault).statistics(state, it);
@@ -89,7 +90,18 @@ final class TokenAdministration {
         return state.identity().isPresent() ? state : TokenState.blank(state.slot());
     }
 
-    private TokenDetails inspect(TokenState state) {
+    private static Optional<DeletedToken> deleted(TokenState state) {
+        return state.occupant()
+                .flatMap(token -> token.deletion()
+                        .map(it -> new DeletedToken(
+                                token.label(),
+                                token.serial(),
+                                state.objects().size(),
+                                state.counts().keys(),
+                                it)));
+    }
+
+    private TokenDetails inspect(TokenState state, Optional<DeletedToken> deleted) {
 
         return new TokenDetails(
                 describe(state),
@@ -108,7 +120,8 @@ final class TokenAdministration {
                 state.unattended().stream()
                         .flatMap(it -> it.pins().entrySet().stream())
                         .map(own -> status(own.getKey(), own.getValue()))
-                        .toList());
+                        .toList(),
+                deleted);
     }
 
     /** A PIN without failures gets the present limit with its next attempt. */

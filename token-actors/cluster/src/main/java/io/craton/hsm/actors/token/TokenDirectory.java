@@ -58,7 +58,7 @@ public final class TokenDirectory {
 
     /** Whether the slot has no token, no part of a restored one, no keys left in a device, and no applications. */
     static boolean isEmpty(TokenState state) {
-        return state.identity().isEmpty()
+        return state.occupant().isEmpty()
                 && state.objects().isEmpty()
                 && state.lifecycles().devices().pending().isEmpty()
                 && state.applications().isEmpty();

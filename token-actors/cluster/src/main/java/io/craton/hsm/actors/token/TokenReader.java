@@ -104,7 +104,8 @@ final class TokenReader {
                 erasesAtOnce
                         ? new TokenPolicy(
                                 state.policy().keyPolicy(), state.policy().exemptions(), 0)
-                        : state.policy());
+                        : state.policy(),
+                state.deletion().isPresent());
     }
 
     /** The object's attributes, if there is one and the application may see it. */

@@ -3,11 +3,13 @@ package io.craton.hsm.actors.view;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.limit.LimitWarnings;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A {@link TokenDescription} with the number of keys, the state of the PINs and warnings about limits.
  *
  * @param keys the secret and private keys among the token's objects
+ * @param deleted all else then describes an empty slot
  */
 public record TokenDetails(
         TokenDescription description,
@@ -17,7 +19,8 @@ public record TokenDetails(
         LimitWarnings limits,
         List<PreviousVersionUse> previousVersions,
         boolean isUnattended,
-        List<ApplicationPinStatus> applicationPins) {
+        List<ApplicationPinStatus> applicationPins,
+        Optional<DeletedToken> deleted) {
     public TokenDetails {
         applicationPins = List.copyOf(applicationPins);
     }

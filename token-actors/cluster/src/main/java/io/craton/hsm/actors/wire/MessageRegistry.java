@@ -26,6 +26,7 @@ import io.craton.hsm.actors.time.ClusterClock;
 import io.craton.hsm.actors.time.RunHistory;
 import io.craton.hsm.actors.token.LoginSecretService;
 import io.craton.hsm.actors.view.ApplicationView;
+import io.craton.hsm.actors.view.DeletedToken;
 import io.craton.hsm.actors.view.OperationUse;
 import io.craton.hsm.actors.view.PreviousVersionUse;
 import io.craton.hsm.actors.view.SessionEntry;
@@ -83,6 +84,7 @@ import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
+import io.craton.hsm.core.key.NamePage;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.ObjectRefusal;
@@ -141,6 +143,7 @@ import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.TokenDeletion;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.UnattendedChange;
 import io.craton.hsm.core.usage.DailyCounts;
@@ -647,7 +650,17 @@ public final class MessageRegistry {
             new Entry(1606, DeletedPage.class),
             new Entry(1607, DeletedPage.Entry.class),
             new Entry(1608, PreviousVersionUse.class),
-            new Entry(1609, KeyGroup.class));
+            new Entry(1609, KeyGroup.class),
+            new Entry(1610, KeyQuestion.ListNames.class),
+            new Entry(1611, KeyQuestion.NamesListed.class),
+            new Entry(1612, NamePage.class),
+            new Entry(1613, TokenCommand.DeleteToken.class),
+            new Entry(1614, TokenCommand.UndeleteToken.class),
+            new Entry(1615, TokenCommand.PurgeToken.class),
+            new Entry(1616, TokenDeletion.class),
+            new Entry(1617, TokenDeletion.FormerGrant.class),
+            new Entry(1618, TokenDeletion.FormerRule.class),
+            new Entry(1619, DeletedToken.class));
 
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,

@@ -10,6 +10,7 @@ import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.actors.protocol.TokenReply;
 import io.craton.hsm.actors.shard.ToSlot;
 import io.craton.hsm.actors.view.ApplicationView;
+import io.craton.hsm.actors.view.DeletedToken;
 import io.craton.hsm.actors.view.PreviousVersionUse;
 import io.craton.hsm.actors.view.SessionEntry;
 import io.craton.hsm.actors.view.TokenDescription;
@@ -62,6 +63,7 @@ import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
+import io.craton.hsm.core.key.NamePage;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.ObjectRefusal;
@@ -102,6 +104,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.AzureNote;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectName;
 import io.craton.hsm.core.object.rules.Exemption;
@@ -116,6 +119,7 @@ import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
+import io.craton.hsm.core.token.TokenDeletion;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.UnattendedChange;
@@ -156,6 +160,12 @@ class TravellingMessagesTest {
     private static final Revocation REVOCATION =
             new Revocation(17, 19, List.of(OBJECT), List.of(APPLICATION), List.of(APPLICATION), List.of(-1L, 6L));
     private static final Cause CAUSE = new Cause(new RequestId(APPLICATION, 12), 11);
+    private static final TokenDeletion DELETION = new TokenDeletion(
+            CAUSE.request(),
+            new UserAndTime(new KeyUser("alice", true), 5),
+            7,
+            List.of(new TokenDeletion.FormerGrant(CAUSE.request().application().owner(), "slot=1 keys=all allow=use")),
+            List.of(new TokenDeletion.FormerRule("access", 2)));
     private static final Octets BLOB = Octets.ofHex("c0ffee");
     private static final Attributes ATTRIBUTES = Attributes.builder()
             .put(ObjectClass.SECRET_KEY)
@@ -205,6 +215,7 @@ class TravellingMessagesTest {
                     new KeyDependencies(
                             Optional.of(new KeyDependencies.InDevice(
                                     new DeviceBinding("hsm", Arrangement.SHARED), "craton-k-1")),
+                            true,
                             true))),
             OBJECT,
             Optional.of(new RotationSchedule(3, 2, true, true, 1, Optional.of(new KeyUser("anne", true)))),
@@ -341,7 +352,7 @@ class TravellingMessagesTest {
                 new KeyCommand.ReplaceCertificates(
                         REQUESTER, KeyTarget.of(OBJECT).provided(new SameCertificates(List.of(OBJECT))), objects)));
         Stream.of(
-                        new SecretChange.Write(Optional.of(3), List.of(), List.of(), changes),
+                        new SecretChange.Write(Optional.of(3), List.of(), List.of(), changes, false),
                         new SecretChange.Configure(List.of(new KeyEdit.KeptVersions(2)), List.of(), true, List.of()),
                         new SecretChange.Destroy(List.of(1, 2)))
                 .forEach(change ->
@@ -390,6 +401,7 @@ class TravellingMessagesTest {
                 new KeyQuestion.PlanSuccessor(
                         KeyTarget.of(OBJECT).provided(KeyOrigin.IMPORTED), Optional.empty(), BLOB, true),
                 new KeyQuestion.ListDeleted(Optional.of("web"), OBJECT),
+                new KeyQuestion.ListNames(NameKind.SECRET, "app/", HandleIndex.Entry.START),
                 new KeyQuestion.ListDue(HandleIndex.Entry.START));
         List<KeyQuestion.Answer> answers = List.of(
                 new KeyQuestion.Found(KEY),
@@ -399,6 +411,7 @@ class TravellingMessagesTest {
                         new SearchPage(List.of(new SearchPage.Hit(KEY, ATTRIBUTES, STATUS, 5, true)), OBJECT, true)),
                 new KeyQuestion.StateRead(STATUS),
                 new KeyQuestion.Planned(KEY.current(), Optional.of(PLAN)),
+                new KeyQuestion.NamesListed(new NamePage(List.of("db", "web/"), Optional.of(HandleIndex.Entry.START))),
                 new KeyQuestion.DeletedListed(new DeletedPage(
                         List.of(new DeletedPage.Entry(
                                 new Key.Part(OBJECT, Attributes.NONE),
@@ -554,7 +567,8 @@ class TravellingMessagesTest {
                 255,
                 21,
                 Optional.of(DEVICE),
-                TokenPolicy.DEFAULT);
+                TokenPolicy.DEFAULT,
+                false);
         return List.of(
                 new TokenReply.Answer(Result.NOTHING),
                 new TokenReply.Answer(new Result.Session(SESSION)),
@@ -667,7 +681,8 @@ class TravellingMessagesTest {
                         new LimitWarnings(List.of(new KeyName(OBJECT, "web", true)), List.of()),
                         List.of(new PreviousVersionUse(new KeyName(OBJECT, "web.v1", true), "shop", 5, true)),
                         true,
-                        List.of(new TokenDetails.ApplicationPinStatus(APPLICATION.owner(), "web", false, 1, 4)))),
+                        List.of(new TokenDetails.ApplicationPinStatus(APPLICATION.owner(), "web", false, 1, 4)),
+                        Optional.of(new DeletedToken("shop", "00ff", 3, 2, DELETION)))),
                 new TokenReply.Applications(
                         List.of(new ApplicationView(APPLICATION, Optional.of(Role.USER), List.of("n2"), 3, 2)), true),
                 new TokenReply.Sessions(List.of(new SessionEntry(SESSION, APPLICATION, true)), false),
@@ -729,6 +744,9 @@ class TravellingMessagesTest {
                 new TokenCommand.CloseParkedSession(SESSION, CAUSE.request()),
                 new TokenCommand.UnlockPin(Role.SECURITY_OFFICER, CAUSE.request()),
                 new TokenCommand.BlankToken("00ff", CAUSE.request()),
+                new TokenCommand.DeleteToken("00ff", DELETION),
+                new TokenCommand.UndeleteToken("00ff", "shop", CAUSE.request()),
+                new TokenCommand.PurgeToken("00ff", CAUSE.request()),
                 new TokenCommand.ConfigureToken(
                         "00ff", "label", 12, TokenPolicy.Change.to(TokenPolicy.DEFAULT), CAUSE.request()),
                 new TokenCommand.CreateObjects(CAUSE, SESSION, List.of(object, object), BY),

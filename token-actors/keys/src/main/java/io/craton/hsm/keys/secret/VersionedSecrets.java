@@ -76,12 +76,16 @@ public final class VersionedSecrets {
     /** What a secret gets when it is created, and never later. */
     private final List<KeyEdit> ofNewSecret;
 
+    private final boolean isBrief;
+
     /** @param spelling gives a new secret its label */
     public VersionedSecrets(TokenKeyAccess keys, UnaryOperator<String> spelling) {
-        this(keys, spelling, List.of());
+        this(keys, spelling, List.of(), false);
     }
 
-    private VersionedSecrets(TokenKeyAccess keys, UnaryOperator<String> spelling, List<KeyEdit> ofNewSecret) {
+    private VersionedSecrets(
+            TokenKeyAccess keys, UnaryOperator<String> spelling, List<KeyEdit> ofNewSecret, boolean isBrief) {
+        this.isBrief = isBrief;
         this.ofNewSecret = ofNewSecret;
         this.keys = keys;
         this.spelling = spelling;
@@ -91,7 +95,12 @@ public final class VersionedSecrets {
     /** The same secrets. Those that it creates have the defaults of Vault's KV engine, in all interfaces. */
     public VersionedSecrets withVaultDefaults() {
         return new VersionedSecrets(
-                keys, spelling, List.of(new KeyEdit.VaultCreation(keys.time().millis())));
+                keys, spelling, List.of(new KeyEdit.VaultCreation(keys.time().millis())), isBrief);
+    }
+
+    /** The same secrets. The result of a write has only the oldest and the new version, which is faster. */
+    public VersionedSecrets briefly() {
+        return new VersionedSecrets(keys, spelling, ofNewSecret, true);
     }
 
     /** Empty also for the name of a setting, and for the label of a single version. */
@@ -225,7 +234,8 @@ public final class VersionedSecrets {
             List<KeyChange> then) {
         NameRules.check(name);
         checkSize(value.length());
-        SecretChange write = new SecretChange.Write(ifVersion.stream().boxed().findAny(), edits, ofNewSecret, then);
+        SecretChange write =
+                new SecretChange.Write(ifVersion.stream().boxed().findAny(), edits, ofNewSecret, then, isBrief);
         KeyChangeResult result = send(name, target, write, KeyEdits.applied(edits, value(value)));
         Key written = TokenKeyAccess.keyOf(result);
         return new Written(

@@ -1,6 +1,7 @@
 package io.craton.hsm.keys.token;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
@@ -17,11 +18,13 @@ import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
+import io.craton.hsm.core.key.NamePage;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.time.ClusterTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +76,18 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
     /** Uses the caller's cache if it has one. See also {@link KeyRequest.Find}. */
     public Optional<Key> lookUpForUse(KeySelector selector) {
         return token.key(selector, () -> askFor(selector, Freshness.FOR_USE));
+    }
+
+    /** The audit record of the request does not name this key. */
+    public Optional<Key> targetOfAlias(String uid) {
+        try {
+            return Optional.of(token.ask(new KeyRequest.Find(token.scope(), new KeySelector.WithUid(uid))));
+        } catch (Refusal refusal) {
+            if (refusal.is(KeyRefusal.NO_SUCH_KEY)) {
+                return Optional.empty();
+            }
+            throw refusal;
+        }
     }
 
     private Optional<Key> askFor(KeySelector selector, Freshness freshness) {
@@ -148,9 +163,26 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
             return true;
         });
         if (!last.isLast()) {
-            throw Refusal.conflict(
-                    "There are too many keys or secrets to list them in one request. List a longer path, or use the native API, which has pages.");
+            throw tooManyToList();
         }
+    }
+
+    public void forEachName(NameKind kind, String folder, Consumer<String> each) {
+        long endNanos = token.scanEndNanos();
+        Optional<HandleIndex.Entry> next = Optional.of(HandleIndex.Entry.START);
+        while (next.isPresent()) {
+            NamePage page = token.ask(new KeyRequest.ListNames(token.scope(), kind, folder, next.get()));
+            page.names().forEach(each);
+            next = page.next();
+            if (next.isPresent() && endNanos - System.nanoTime() <= 0) {
+                throw tooManyToList();
+            }
+        }
+    }
+
+    private static Refusal tooManyToList() {
+        return Refusal.conflict(
+                "There are too many keys or secrets to list them in one request. List a longer path, or use the native API, which has pages.");
     }
 
     /** Returns whether the list is complete. */

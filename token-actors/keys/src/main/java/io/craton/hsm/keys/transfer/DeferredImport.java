@@ -1,6 +1,7 @@
 package io.craton.hsm.keys.transfer;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.aws.AwsRefusal;
 import io.craton.hsm.core.aws.AwsRequirement;
 import io.craton.hsm.core.aws.PendingImport;
@@ -228,10 +229,7 @@ public record DeferredImport(KeyService keys, String name) {
 
     private Optional<Integer> fill(Key placeholder, Inspected value, Material material) {
         Attributes announced = placeholder.main().attributes();
-        if (!announced
-                .bytes(AttributeType.VENDOR_IMPORT_CHECK)
-                .orElse(value.check())
-                .equals(value.check())) {
+        if (!StableIdentity.mayAwait(announced, value.check())) {
             return Optional.empty();
         }
         Attributes own = Attributes.builder()
@@ -245,13 +243,26 @@ public record DeferredImport(KeyService keys, String name) {
         KeyEstablishment.NewKey key = new KeyEstablishment.NewKey(name, value.spec(), properties);
         OperationSpec use = material.wrapped().use(material.wrappingKey());
         // The value was inspected, so its size needs no second check.
-        keys.token()
-                .create(
-                        name,
-                        properties.creation().basedOn(CreationBasis.Relation.IMPORT, asRead(placeholder)),
-                        key.unwrapped(
-                                keys.token().session(), use, material.wrapped().value(), ""));
-        return Optional.of(1);
+        try {
+            keys.token()
+                    .create(
+                            name,
+                            properties.creation().basedOn(CreationBasis.Relation.IMPORT, asRead(placeholder)),
+                            key.unwrapped(
+                                    keys.token().session(),
+                                    use,
+                                    material.wrapped().value(),
+                                    ""));
+            return Optional.of(1);
+        } catch (Refusal refusal) {
+            // Only the token's leader compares the fingerprint of the value.
+            if (refusal.is(KeyRefusal.OTHER_IDENTITY)
+                    && announced.has(AttributeType.VENDOR_IMPORT_CHECK)
+                    && keys.permits(Right.DESTROY, placeholder)) {
+                return Optional.empty();
+            }
+            throw refusal;
+        }
     }
 
     /** The key, if it is not pending deletion and still has the material that the caller has seen. */

@@ -73,7 +73,8 @@ final class GrantedKeySearch {
         ObjectHandle after = new ObjectHandle(0);
         while ((found.size() <= MAX_KEYS || unmatched.stream().anyMatch(it -> it.covers(slot)))
                 && call.deadlineNanos() - System.nanoTime() > 0) {
-            KeyPage page = OperatorApplication.keys(node, call, slot).page(group, after, PAGE_KEYS);
+            KeyPage page = OperatorApplication.keys(node, call, slot)
+                    .page(group.terms().isEmpty() ? group : group.brief(), "", after, PAGE_KEYS);
             for (Key key : page.keys()) {
                 if (key.selectedVersion().isLocked()) {
                     complete = false;

@@ -109,6 +109,7 @@ public final class TokenRestoreResource {
         if (slot.token().initialized()) {
             throw Refusal.conflict("Slot " + slot.slot() + " is not empty.");
         }
+        new SlotReader(node).requireNoDeleted(slot.id(), call);
         return slot;
     }
 

@@ -4,6 +4,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.FoundObjects;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.TagNotation;
@@ -106,7 +107,7 @@ final class KeyListing {
     private KeyList oldestFirst(ObjectHandle after, int limit) {
         String label = request.label();
         KeyScan<KeyEntry> found = label == null
-                ? KeyScan.of(keys, search, after, limit, key -> entries(key, key.versions()))
+                ? KeyScan.of(keys, KeyGroup.ALL, search, after, limit, key -> entries(key, key.versions()))
                 : KeyScan.labelled(keys, label, after, limit, key -> entries(key, List.of(key.selectedVersion())));
         return new KeyList(
                 keys.tokenLabel(),

@@ -5,6 +5,7 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
@@ -270,7 +271,10 @@ final class KeyStateResource {
                 : " So are its copies and other keys with its value: " + Wording.count(others.size(), "object")
                         + (others.size() > MAX_NAMED ? ", including" : ", with")
                         + (others.size() == 1 ? " the handle " : " the handles ")
-                        + KeyWording.list(others.stream().limit(MAX_NAMED).toList()) + ".";
+                        + KeyWording.list(others.stream().limit(MAX_NAMED).toList()) + "."
+                        + (changed.size() < KeyChange.SetState.MAX_COVERED
+                                ? ""
+                                : " There may be more. Repeat this to reach them.");
     }
 
     private static List<Warning> restricted(String words) {

@@ -1,6 +1,7 @@
 package io.craton.hsm.ops.route.token;
 
 import io.craton.hsm.actors.admin.AdminService;
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.id.SlotId;
@@ -9,6 +10,7 @@ import io.craton.hsm.ops.api.token.SlotGrants;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.NodeAccess;
+import io.craton.hsm.ops.route.Periods;
 import io.craton.hsm.ops.route.UnknownOutcome;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +43,16 @@ public final class SlotReader {
         return Objects.requireNonNull(one(slot, call).token());
     }
 
+    /** Refuses to put a new token into the slot of a deleted one. */
+    public void requireNoDeleted(SlotId slot, ApiCall<?> call) {
+        if (one(slot, call).deleted() instanceof SlotView.Deleted token) {
+            throw Refusal.conflict(
+                    "Slot " + slot.value() + " is kept for the deleted token " + Wording.quote(token.label())
+                            + " until " + Periods.time(token.erasedAt().toEpochMilli())
+                            + ". Use another slot, or undelete or purge that token.");
+        }
+    }
+
     /** Says how to tell from the token whether the change that the call is about to send was made. */
     void expect(SlotId slot, ApiCall<?> call, Predicate<SlotView.Token> isMade) {
         UnknownOutcome.checkBy(call, later -> isMade.test(token(slot, later)));
@@ -56,6 +68,11 @@ public final class SlotReader {
      * cost only one timeout.
      */
     public List<SlotView> all(ApiCall<?> call) {
+        return withDeleted(call).stream().filter(view -> view.deleted() == null).toList();
+    }
+
+    /** The same with the slots of deleted tokens. */
+    List<SlotView> withDeleted(ApiCall<?> call) {
         AdminService admin = node.serving().admin();
         int slots = node.serving().hsm().slots();
         TokenSlots used = admin.tokenSlots(deadline(call));
@@ -81,7 +98,7 @@ public final class SlotReader {
     }
 
     private static boolean isEmpty(SlotView view) {
-        return view.token() != null && !view.token().initialized();
+        return view.token() != null && !view.token().initialized() && view.deleted() == null;
     }
 
     private Outcome<SlotView> read(AdminService admin, SlotId slot, ApiCall<?> call, long deadlineNanos) {
@@ -89,6 +106,13 @@ public final class SlotReader {
         var names = applications.ownerNames(call.caller().id());
         return admin.tokenManager()
                 .inspect(slot, deadlineNanos)
-                .map(details -> SlotViews.of(details, grants, names, new DeviceViews(node)));
+                .map(details -> SlotViews.of(
+                        details,
+                        grants,
+                        names,
+                        new DeviceViews(node),
+                        details.deleted()
+                                .map(it -> SlotViews.of(slot, it, applications.formerHolders(it.deletion())))
+                                .orElse(null)));
     }
 }

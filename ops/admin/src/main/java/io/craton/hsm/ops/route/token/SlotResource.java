@@ -111,6 +111,7 @@ public final class SlotResource {
         SlotId slot = Parameters.slot(call);
         String label = call.request().label();
         SlotView.Token former = slots.token(slot, call);
+        slots.requireNoDeleted(slot, call);
         TokenLabels.check(label, slot.value(), slots.all(call));
         slots.expectNewToken(slot, call, former.serial(), label);
         HsmService hsm = access.serving().hsm();

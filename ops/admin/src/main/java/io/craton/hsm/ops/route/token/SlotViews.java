@@ -2,27 +2,37 @@ package io.craton.hsm.ops.route.token;
 
 import static io.craton.hsm.core.Wording.count;
 
+import io.craton.hsm.actors.view.DeletedToken;
 import io.craton.hsm.actors.view.TokenDescription;
 import io.craton.hsm.actors.view.TokenDetails;
 import io.craton.hsm.actors.view.TokenDetails.PinStatus;
 import io.craton.hsm.core.hsm.TokenView;
 import io.craton.hsm.core.hsm.TokenView.PinStanding;
 import io.craton.hsm.core.id.OwnerId;
+import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.token.TokenDeletion;
 import io.craton.hsm.ops.api.token.SlotGrants;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.SlotView.ApplicationPin;
 import io.craton.hsm.ops.api.token.SlotView.Pin;
 import io.craton.hsm.ops.api.token.SlotView.PinOwner;
 import io.craton.hsm.ops.api.token.SlotView.Token;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Describes tokens for the API. */
 final class SlotViews {
     private SlotViews() {}
 
-    static SlotView of(TokenDetails details, SlotGrants grants, Function<OwnerId, String> names, DeviceViews devices) {
+    static SlotView of(
+            TokenDetails details,
+            SlotGrants grants,
+            Function<OwnerId, String> names,
+            DeviceViews devices,
+            SlotView.@Nullable Deleted deleted) {
         TokenDescription description = details.description();
         TokenView view = description.view();
         return new SlotView(
@@ -56,7 +66,21 @@ final class SlotViews {
                                 .map(pin -> applicationPin(pin, names))
                                 .sorted(Comparator.comparing(ApplicationPin::application))
                                 .toList(),
-                        view.device().map(devices::of).orElse(null)));
+                        view.device().map(devices::of).orElse(null)),
+                deleted);
+    }
+
+    static SlotView.Deleted of(SlotId slot, DeletedToken token, List<String> applications) {
+        TokenDeletion deletion = token.deletion();
+        return new SlotView.Deleted(
+                slot.value(),
+                token.label(),
+                token.serial(),
+                token.objects() == 0 ? "only deleted keys" : contents(token.objects(), token.keys()),
+                applications,
+                Instant.ofEpochMilli(deletion.by().atMillis()),
+                deletion.by().user().name(),
+                Instant.ofEpochMilli(deletion.eraseMillis()));
     }
 
     private static ApplicationPin applicationPin(

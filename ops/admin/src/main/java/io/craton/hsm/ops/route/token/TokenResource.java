@@ -146,13 +146,15 @@ public final class TokenResource {
         return wanted == null ? firstEmpty(all) : empty(wanted, call);
     }
 
-    private static TokenWording firstEmpty(List<SlotView> all) {
+    private TokenWording firstEmpty(List<SlotView> all) {
+        int count = node.serving().hsm().slots();
         return all.stream()
                 .map(slot -> new TokenWording(slot.slot(), Objects.requireNonNull(slot.token())))
                 .filter(slot -> !slot.token().initialized())
                 .findFirst()
-                .orElseThrow(() -> Refusal.conflict("All " + all.size() + " slots have a token. "
-                        + (all.size() < SlotId.MAX_SLOTS
+                .orElseThrow(() -> Refusal.conflict("All " + count + " slots have a token"
+                        + (all.size() < count ? ", or a deleted one that you can purge. " : ". ")
+                        + (count < SlotId.MAX_SLOTS
                                 ? "Remove the setting cluster.slots on every node to get more."
                                 : "Let applications share a token through grants, or use another cluster.")));
     }
@@ -166,6 +168,7 @@ public final class TokenResource {
         if (found.token().initialized()) {
             throw Refusal.conflict("Slot " + slot + " already has a token. Leave out the slot to use a free one.");
         }
+        slots.requireNoDeleted(found.id(), call);
         return found;
     }
 

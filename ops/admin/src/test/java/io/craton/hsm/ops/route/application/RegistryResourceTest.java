@@ -60,8 +60,8 @@ import io.craton.hsm.ops.route.KeyFixture;
 import io.craton.hsm.ops.route.OperatorApplication;
 import io.craton.hsm.ops.route.Route;
 import io.craton.hsm.ops.route.RouteResult;
-import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
+import io.craton.hsm.ops.route.token.TokenDeletionResource;
 import io.craton.hsm.ops.route.token.UnattendedResource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -139,7 +139,7 @@ class RegistryResourceTest {
         fixture.admin.allSlotsAnswer = true;
         first.change(creation("payer", "cn:payer"), "anne");
         first.change(new ApplicationCommand.AddGrant("payer", Grant.parse("slot=0,1 keys=all allow=use")), "anne");
-        List<Route<?, ?>> recovery = new RecoveryResource(fixture).routes();
+        List<Route<?, ?>> recovery = new TokenDeletionResource(fixture).routes();
         String path = "/api/v1/tokens/{token}/blank";
         String serial = fixture.node.token(new SlotId(1)).view().serial();
 

@@ -34,6 +34,7 @@ import io.craton.hsm.ops.route.TokenCredential;
 import io.craton.hsm.ops.route.key.KeyRoutes;
 import io.craton.hsm.ops.route.token.RecoveryResource;
 import io.craton.hsm.ops.route.token.SlotResource;
+import io.craton.hsm.ops.route.token.TokenDeletionResource;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ class TokenResourcesTest {
     private final List<Route<?, ?>> routes = Stream.of(
                     new SlotResource(fixture).routes(),
                     new RecoveryResource(fixture).routes(),
+                    new TokenDeletionResource(fixture).routes(),
                     new ApplicationResource(fixture).routes(),
                     KeyRoutes.all(fixture))
             .flatMap(List::stream)

@@ -10,10 +10,12 @@ import io.craton.hsm.actors.admin.NewToken;
 import io.craton.hsm.auth.OperatorId;
 import io.craton.hsm.auth.Role;
 import io.craton.hsm.auth.Roles;
+import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.auth.settings.Assignee;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.admin.AdminOperation;
+import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.hsm.Call;
@@ -69,6 +71,7 @@ class TokenManagementTest {
                     new SlotResource(fixture).routes(),
                     new TokenResource(fixture).routes(),
                     new RecoveryResource(fixture).routes(),
+                    new TokenDeletionResource(fixture).routes(),
                     KeyRoutes.all(fixture))
             .flatMap(List::stream)
             .toList();
@@ -247,6 +250,55 @@ class TokenManagementTest {
         value(delete(), Empty.class);
         assertThat(token().initialized()).isFalse();
         assertThat(fixture.store.latest().rolesOf(team).isEmpty()).isTrue();
+    }
+
+    @Test
+    void aDeletedTokenFreesItsLabelKeepsItsSlotAndComesBackWithItsRules() {
+        generate("aes");
+        String serial = Objects.requireNonNull(token().serial());
+        ApprovalRules.Subject rule = new ApprovalRules.Subject(Effect.DISCLOSURE, FIRST);
+        fixture.settings.change(it -> it.with(it.approvals().with(rule, 2)));
+
+        value(delete(), Empty.class);
+
+        assertThat(fixture.store.latest().approvals().get(rule)).isZero();
+        assertThat(deleted()).singleElement().satisfies(it -> {
+            assertThat(List.of(it.label(), it.serial(), it.contents())).containsExactly("payments", serial, "1 key");
+            assertThat(Duration.between(it.deletedAt(), it.erasedAt())).hasDays(7);
+        });
+        assertThat(reason(init())).startsWith("Slot 0 is kept for the deleted token \"payments\" until");
+        assertThat(value(create("payments", null), TokenChanged.class).slot()).isOne();
+        assertThat(reason(create("third", null))).startsWith("All 2 slots have a token, or a deleted one");
+        assertThat(reason(undelete(serial, null))).contains("Another token already has the label");
+
+        value(undelete(serial, "old-payments"), TokenChanged.class);
+
+        assertThat(token().label()).isEqualTo("old-payments");
+        assertThat(value(logIn(USER_PIN), ObjectList.class).objects()).hasSize(1);
+        assertThat(fixture.store.latest().approvals().get(rule)).isEqualTo(2);
+        assertThat(deleted()).isEmpty();
+    }
+
+    @Test
+    void aPurgeFreesTheSlot() {
+        generate("aes");
+        BlankRequest serial = new BlankRequest(Objects.requireNonNull(token().serial()));
+        assertRefused(call(AdminOperation.TOKEN_PURGE, serial, "slot", "0"), 404, null);
+        value(delete(), Empty.class);
+
+        value(call(AdminOperation.TOKEN_PURGE, serial, "slot", "0"), TokenChanged.class);
+
+        assertRefused(undelete(serial.serial(), null), 404, null);
+        assertThat(value(create("next", null), TokenChanged.class).slot()).isZero();
+    }
+
+    private List<SlotView.Deleted> deleted() {
+        return value(call(AdminOperation.TOKEN_LIST_DELETED, new Empty()), TokenApi.DeletedTokens.class)
+                .tokens();
+    }
+
+    private RouteResult<?> undelete(String serial, @Nullable String label) {
+        return call(AdminOperation.TOKEN_UNDELETE, new TokenApi.UndeleteRequest(serial, label), "slot", "0");
     }
 
     private RouteResult<?> create(String label, @Nullable Integer minPinLength) {

@@ -3,6 +3,7 @@ package io.craton.hsm.ops.api.token;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.object.rules.TokenPolicy;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +11,29 @@ import org.jspecify.annotations.Nullable;
  * A slot and its token.
  *
  * @param answers whether the token's leader responded; if not, {@code token} is absent
+ * @param deleted the token for which an empty slot is kept
  */
-public record SlotView(int slot, boolean answers, @Nullable Token token) {
+public record SlotView(
+        int slot,
+        boolean answers,
+        @Nullable Token token,
+        @Nullable Deleted deleted) {
+
+    /**
+     * A token that operators can bring back.
+     *
+     * @param contents its objects in words
+     * @param applications those that get their grants back with it
+     */
+    public record Deleted(
+            int slot,
+            String label,
+            String serial,
+            String contents,
+            List<String> applications,
+            Instant deletedAt,
+            String deletedBy,
+            Instant erasedAt) {}
     /**
      * @param objects token objects, private ones included
      * @param keys the secret and private keys among them
@@ -58,6 +80,13 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
     public record Policy(String keyPolicy, List<String> allow, String words, int keepDeletedDays) {
         public String retentionInWords() {
             return keepDeletedDays == 0 ? "erased at once" : "kept for " + Wording.count(keepDeletedDays, "day");
+        }
+
+        /** Whether the deletion of the token can be undone, as a sentence. */
+        public String undoingInWords() {
+            return keepDeletedDays == 0
+                    ? "This cannot be undone."
+                    : "Its keys are erased after " + Wording.count(keepDeletedDays, "day") + ".";
         }
 
         public static Policy of(TokenPolicy policy) {
@@ -111,6 +140,6 @@ public record SlotView(int slot, boolean answers, @Nullable Token token) {
     }
 
     public static SlotView silent(int slot) {
-        return new SlotView(slot, false, null);
+        return new SlotView(slot, false, null, null);
     }
 }

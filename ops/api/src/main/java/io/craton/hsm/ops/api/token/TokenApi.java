@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The operations on tokens and their PINs. All but {@link #LIST} and {@link #CREATE} have the path variable {@code token}. */
+/** The operations on tokens and their PINs. All but the lists and {@link #CREATE} have the path variable {@code token}. */
 public final class TokenApi {
 
     public static final Endpoint<Empty, Slots> LIST =
@@ -38,6 +38,12 @@ public final class TokenApi {
             new Endpoint<>(AdminOperation.TOKEN_SET_POLICY, PolicyRequest.class, TokenChanged.class);
     public static final Endpoint<BlankRequest, Empty> DESTROY =
             new Endpoint<>(AdminOperation.TOKEN_DESTROY, BlankRequest.class, Empty.class);
+    public static final Endpoint<Empty, DeletedTokens> LIST_DELETED =
+            new Endpoint<>(AdminOperation.TOKEN_LIST_DELETED, Empty.class, DeletedTokens.class);
+    public static final Endpoint<UndeleteRequest, TokenChanged> UNDELETE =
+            new Endpoint<>(AdminOperation.TOKEN_UNDELETE, UndeleteRequest.class, TokenChanged.class);
+    public static final Endpoint<BlankRequest, TokenChanged> PURGE =
+            new Endpoint<>(AdminOperation.TOKEN_PURGE, BlankRequest.class, TokenChanged.class);
     public static final Endpoint<UserPinRequest, Empty> RESET_PIN =
             new Endpoint<>(AdminOperation.PIN_RESET, UserPinRequest.class, Empty.class);
     public static final Endpoint<SoPinRequest, Empty> CHANGE_SO_PIN =
@@ -50,6 +56,15 @@ public final class TokenApi {
             new Endpoint<>(AdminOperation.PIN_UNLOCK, UnlockRequest.class, Empty.class);
 
     public record Slots(List<SlotView> slots) {}
+
+    /** @param complete false if some slots did not answer */
+    public record DeletedTokens(List<SlotView.Deleted> tokens, boolean complete) {}
+
+    /**
+     * @param serial the token's serial number, as a confirmation
+     * @param label by default the former one
+     */
+    public record UndeleteRequest(String serial, @Nullable String label) implements AuditedRequest {}
 
     public record InitRequest(String label, Pin soPin) implements AuditedRequest {}
 

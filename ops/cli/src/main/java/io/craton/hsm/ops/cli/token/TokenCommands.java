@@ -40,7 +40,10 @@ import picocli.CommandLine.Option;
             StatefulSigningCommand.class,
             TokenBackupCommands.Backup.class,
             TokenBackupCommands.Restore.class,
-            TokenCommands.Delete.class
+            TokenCommands.Delete.class,
+            DeletedTokenCommands.ListDeleted.class,
+            DeletedTokenCommands.Undelete.class,
+            DeletedTokenCommands.Purge.class
         })
 public final class TokenCommands {
     private TokenCommands() {}
@@ -201,9 +204,9 @@ public final class TokenCommands {
     @Command(
             name = "delete",
             description = {
-                "Delete a token and all its keys permanently.",
-                "This needs another operator's approval, but no PIN. Keys in a hardware device are"
-                        + " destroyed too, unless they were adopted.",
+                "Delete a token with all its keys.",
+                "This needs another operator's approval, but no PIN. 'token undelete' brings it back for seven days, unless its policy"
+                        + " says otherwise. Then it is erased, with its keys in a hardware device unless they were adopted.",
                 "",
                 "Example:",
                 "  craton-admin token delete --token payments"
@@ -224,8 +227,9 @@ public final class TokenCommands {
             if (confirmed == null) {
                 SlotView found = existing(client, slot);
                 var grants = Objects.requireNonNull(found.token()).grants().named();
-                confirmation.require(() -> TokenText.holds(found) + " This deletes it permanently"
-                        + (grants.isEmpty() ? "." : ", and removes the grants of " + String.join(" ", grants) + ".")
+                confirmation.require(() -> TokenText.holds(found) + " This deletes it"
+                        + (grants.isEmpty() ? ". " : ", and removes the grants of " + String.join(" ", grants) + ". ")
+                        + Objects.requireNonNull(found.token()).policy().undoingInWords()
                         + TokenText.lossInDevice(found));
                 confirmed = serialOf(found);
             }

@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.token;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.token.DeviceView;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi.Slots;
@@ -38,6 +39,9 @@ final class TokenText {
     private static String state(SlotView slot) {
         if (!slot.answers()) {
             return "unavailable";
+        }
+        if (slot.deleted() != null) {
+            return "kept for the deleted token " + Wording.quote(slot.deleted().label());
         }
         return slot.hasToken() ? "initialised" : "empty";
     }

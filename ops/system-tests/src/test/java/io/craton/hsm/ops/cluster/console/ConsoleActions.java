@@ -44,6 +44,8 @@ final class ConsoleActions {
             entry("/slots/*/initialise", AdminOperation.TOKEN_INIT),
             entry("/slots/*/force-init", AdminOperation.TOKEN_FORCE_INIT),
             entry("/slots/*/blank", AdminOperation.TOKEN_DESTROY),
+            entry("/slots/*/undelete", AdminOperation.TOKEN_UNDELETE),
+            entry("/slots/*/purge", AdminOperation.TOKEN_PURGE),
             entry("/slots/*/user-pin", AdminOperation.PIN_RESET),
             entry("/slots/*/so-pin", AdminOperation.PIN_CHANGE_SO),
             entry("/slots/*/policy", AdminOperation.TOKEN_SET_POLICY),

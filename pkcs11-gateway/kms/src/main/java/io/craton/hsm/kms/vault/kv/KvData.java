@@ -150,7 +150,7 @@ public final class KvData {
         call.ignore(call.parameters(), "cas", "Send it in the member \"options\".");
         VersionedSecrets.Written written;
         try {
-            written = write.apply(call.keys().secrets().withVaultDefaults(), cas);
+            written = write.apply(call.keys().secrets().withVaultDefaults().briefly(), cas);
         } catch (Refusal refusal) {
             throw refusal.reason().map(CAS_ERRORS::get).map(Refusal::malformed).orElse(refusal);
         }

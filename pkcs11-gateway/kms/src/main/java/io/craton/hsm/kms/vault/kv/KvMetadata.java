@@ -7,6 +7,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.keys.secret.SecretVersion;
 import io.craton.hsm.keys.secret.StoredSecret;
@@ -59,6 +60,10 @@ public final class KvMetadata {
         KeyConstraints defaults = isDetailed ? call.keys().secrets().defaults() : KeyConstraints.NONE;
         ListedNames names = new ListedNames();
         Map<String, ObjectNode> details = new HashMap<>();
+        if (!excludesDeleted && !isRecursive && !isDetailed) {
+            call.keys().forEachName(NameKind.SECRET, folder, names::add);
+            return Reply.keys(call.parameters(), names.sorted(), details);
+        }
         call.keys().secrets().list(folder, secret -> {
             if (excludesDeleted
                     && KvData.current(Optional.of(secret))

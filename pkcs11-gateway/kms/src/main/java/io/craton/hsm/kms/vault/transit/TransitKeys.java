@@ -7,13 +7,13 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyExpectation;
-import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.KeyDerivation;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.keys.lifecycle.NamedKeys;
 import io.craton.hsm.keys.transfer.WrappingKey;
 import io.craton.hsm.keys.use.KeyEstablishment.NewKey;
@@ -88,12 +88,11 @@ public final class TransitKeys {
 
     private static Reply list(VaultCall call) {
         ListedNames names = new ListedNames();
-        call.keys().forEach(KeyGroup.KEYS, key -> {
-            if (key.main().isKey() && !key.name().isEmpty() && !key.name().equals(WrappingKey.LABEL)) {
-                names.add(key.name());
+        call.keys().forEachName(NameKind.KEY, "", name -> {
+            if (!name.equals(WrappingKey.LABEL)) {
+                names.add(name);
             }
         });
-
         return Reply.keys(call.parameters(), names.sorted(), Map.of());
     }
 

@@ -23,6 +23,7 @@ import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.NamePage;
 import io.craton.hsm.core.key.ObjectPage;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.SearchPage;
@@ -99,6 +100,7 @@ public final class KeyRequestHandler {
         return switch (request) {
             case KeyRequest.Find it -> find(call, it);
             case KeyRequest.ListPage it -> list(call, it);
+            case KeyRequest.ListNames it -> names(call, it);
             case KeyRequest.ListObjects it -> objects(call, scope, it.query());
             case KeyRequest.Search it -> search(call, scope, new KeyQuestion.Search(it.term(), it.after()), false);
             case KeyRequest.LookUp it ->
@@ -133,6 +135,15 @@ public final class KeyRequestHandler {
         KeyQuestion question =
                 new KeyQuestion.ListPage(request.group(), request.labelPart(), request.after(), request.limit());
         return ask(call, request.scope(), question, KeyQuestion.Listed.class).map(KeyQuestion.Listed::page);
+    }
+
+    private Outcome<NamePage> names(Call call, KeyRequest.ListNames request) {
+        if (request.folder().length() > MAX_TEXT) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        KeyQuestion question = new KeyQuestion.ListNames(request.kind(), request.folder(), request.after());
+        return ask(call, request.scope(), question, KeyQuestion.NamesListed.class)
+                .map(KeyQuestion.NamesListed::page);
     }
 
     private Outcome<LimitStatus> limits(Call call, KeyScope scope, ObjectHandle part) {

@@ -83,8 +83,9 @@ public final class SessionService {
                 used.found().stream().filter(seen::has),
                 used.others(slots).filter(seen::has).limit(1));
         return views(used, asked.sorted(), call.deadlineNanos(), question(call)).map(views -> {
-            Optional<TokenView> empty =
-                    views.stream().filter(view -> !view.initialized()).findFirst();
+            Optional<TokenView> empty = views.stream()
+                    .filter(view -> !view.initialized() && !view.isDeleted())
+                    .findFirst();
             return views.stream()
                     .filter(view -> view.initialized() || empty.equals(Optional.of(view)))
                     .toList();

@@ -1,0 +1,172 @@
+package io.craton.hsm.core.token;
+
+import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.catalog.HandleIndex;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.Key.Part;
+import io.craton.hsm.core.key.KeyQuestion;
+import io.craton.hsm.core.key.NamePage;
+import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.NameKind;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.SearchDigests;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Lists the names that a requester sees. It reads one object for each, whatever else the token has. Not thread-safe. */
+final class NameLists {
+
+    /** What one page reads, while lease renewals wait. */
+    private static final int MAX_READ = 1_024;
+
+    private static final int MAX_CHARS = 128 * 1024;
+
+    private final KeyAccess access;
+    private final TokenKeys keys;
+    private final String folder;
+    private final Set<String> names = new LinkedHashSet<>();
+
+    private int read;
+    private int chars;
+
+    /** Its group is 0 for the objects directly in the folder, and otherwise the subfolder. */
+    private HandleIndex.Entry reached;
+
+    private NameLists(KeyAccess access, KeyQuestion.ListNames asked) {
+        this.access = access;
+        this.keys = access.keys();
+        this.folder = asked.folder();
+        this.reached = asked.after();
+    }
+
+    static NamePage page(KeyAccess access, KeyQuestion.ListNames asked) {
+        NameLists list = new NameLists(access, asked);
+        boolean isLast = asked.kind() == NameKind.KEY ? list.readKeys() : list.readFolder();
+        return new NamePage(List.copyOf(list.names), Optional.of(list.reached).filter(_ -> !isLast));
+    }
+
+    private boolean readKeys() {
+        return readAll(access.narrowed(List.of(SearchDigests.CURRENT_KEY)), this::nameOfKey);
+    }
+
+    private boolean readFolder() {
+        Octets name = utf8(folder);
+        List<Long> own = List.of(SearchDigests.ofPath(name).getLast());
+        Optional<Long> children = SearchDigests.ofChildren(name);
+        if (children.isEmpty()) {
+            return readAll(own, this::nameInFolder);
+        }
+        if (reached.group() == 0 && !readAll(List.of(children.get()), this::nameInFolder)) {
+            return false;
+        }
+        List<Long> parents = keys.reader().storedForms(own);
+        while (keys.state().catalog().subfolder(parents, reached.group()).orElse(null) instanceof Long subfolder) {
+            if (subfolder != reached.group()) {
+                reached = new HandleIndex.Entry(subfolder, TokenKeys.START);
+            }
+            if (!readSubfolder()) {
+                return false;
+            }
+            reached = new HandleIndex.Entry(subfolder + 1, TokenKeys.START);
+        }
+        return true;
+    }
+
+    /** Returns false if the page is full first. */
+    private boolean readAll(List<Long> terms, Function<Part, String> nameOf) {
+        for (Iterator<ObjectHandle> rest =
+                        keys.reader().candidates(terms, reached.member()).iterator();
+                rest.hasNext(); ) {
+            if (isFull()) {
+                return false;
+            }
+            next(rest).filter(access::sees).map(nameOf).ifPresent(this::add);
+        }
+        return true;
+    }
+
+    /** One secret that the requester sees is enough. Returns false if the page is full first. */
+    private boolean readSubfolder() {
+        for (Iterator<ObjectHandle> rest = keys.state()
+                        .catalog()
+                        .below(reached.group(), reached.member())
+                        .iterator();
+                rest.hasNext(); ) {
+            if (isFull()) {
+                return false;
+            }
+            Optional<Part> secret = next(rest);
+            String name = secret.map(this::nameInFolder).orElse("");
+            if (!name.isEmpty() && secret.filter(access::sees).isPresent()) {
+                add(name);
+                return true;
+            }
+            if (!name.isEmpty() && !access.policy().maySelectBelow(keys.state().slot(), utf8(folder + name))) {
+                return true;
+            }
+        }
+        return true;
+    }
+
+    private boolean isFull() {
+        return read >= MAX_READ || chars >= MAX_CHARS;
+    }
+
+    private Optional<Part> next(Iterator<ObjectHandle> objects) {
+        read++;
+        reached = new HandleIndex.Entry(reached.group(), objects.next());
+        return keys.part(reached.member());
+    }
+
+    private void add(String name) {
+        if (!name.isEmpty() && names.add(name)) {
+            chars += name.length();
+        }
+    }
+
+    /** Empty unless the object is the main part of a key's current version, as far as the requester sees that. */
+    private String nameOfKey(Part object) {
+        ObjectHandle main = object.is(ObjectClass.PUBLIC_KEY) ? keys.mainOf(object.handle()) : object.handle();
+        if (!object.isKey() || !isCurrent(object) || (!main.equals(object.handle()) && access.sees(main))) {
+            return "";
+        }
+        if (!object.label().isEmpty()) {
+            return object.attributes().text(AttributeType.LABEL);
+        }
+        // Java gives only the certificate a label.
+        return keys.partsOf(main).stream()
+                .flatMap(part -> keys.part(part).stream())
+                .filter(part -> !part.label().isEmpty() && access.sees(part))
+                .map(part -> part.attributes().text(AttributeType.LABEL))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Empty unless the object is the current version of a secret below the folder. */
+    private String nameInFolder(Part object) {
+        String name = object.attributes().text(AttributeType.LABEL);
+        if (object.kind() != NameKind.SECRET
+                || !isCurrent(object)
+                || NameRules.isSetting(name)
+                || !name.startsWith(folder)) {
+            return "";
+        }
+        int slash = name.indexOf('/', folder.length());
+        return name.substring(folder.length(), slash < 0 ? name.length() : slash + 1);
+    }
+
+    /** A rotation gives a number to all versions, which saves reading the ledger for most keys. */
+    private boolean isCurrent(Part object) {
+        return !object.attributes().has(AttributeType.VENDOR_KEY_VERSION) || !keys.isOfOtherVersion(object.handle());
+    }
+
+    private static Octets utf8(String text) {
+        return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
+    }
+}
