@@ -257,6 +257,7 @@ public final class AlertTriggers {
         restartVictim();
         return new Caused("in-device", () -> {
             admin.doneApproved(cluster, "token delete --token in-device --yes");
+            admin.doneApproved(cluster, "token purge --yes --token in-device");
             device.repair().run();
         });
     }

@@ -105,8 +105,9 @@ public final class TokenRefusals {
                     case APPROVAL_QUEUED ->
                         unapproved(
                                 refused,
-                                "Request %s, for another call with this key, waits for approval. It must be decided"
-                                        + " first. To sign data that differs each time, request access in advance.");
+                                "An earlier call with this key and other data waits for approval as request %s. It must"
+                                        + " be approved or denied first. To sign data that differs each time, request"
+                                        + " access in advance.");
                     case APPROVAL_DENIED ->
                         unapproved(
                                 refused,

@@ -74,6 +74,7 @@ class LargeSecretsIT {
         String so = " --so-pin-file " + cluster.home().resolve("so.pin");
         admin.doneApproved(cluster, "token backup --threshold 2 --shares 2 --out " + file + token + so);
         admin.doneApproved(cluster, "token delete --yes --token " + cluster.token());
+        admin.doneApproved(cluster, "token purge --yes --token " + cluster.token());
         admin.doneApproved(
                 cluster,
                 "token restore %1$s --slot 0 --share-file %1$s.share-1 --share-file %1$s.share-2 --pin-file %2$s"

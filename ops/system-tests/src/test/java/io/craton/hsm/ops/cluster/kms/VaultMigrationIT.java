@@ -303,6 +303,7 @@ class VaultMigrationIT {
         String token = " --token " + cluster.token();
         admin.doneApproved(cluster, "token backup --threshold 2 --shares 2 --out " + file + token + pins);
         admin.doneApproved(cluster, "token delete --yes" + token);
+        admin.doneApproved(cluster, "token purge --yes" + token);
         admin.doneApproved(
                 cluster,
                 "token restore " + file + " --slot 0 --share-file " + file + ".share-1 --share-file " + file

@@ -84,6 +84,7 @@ class TokenRestoreIT {
             System.out.println("initialised after the loss of the requested node: " + token.path("initialized"));
             if (token.path("initialized").asBoolean()) {
                 admin.doneApproved(cluster, "token delete --yes --slot " + SLOT);
+                admin.doneApproved(cluster, "token purge --yes --slot " + SLOT);
             }
 
             cluster.craton("start", "n1");

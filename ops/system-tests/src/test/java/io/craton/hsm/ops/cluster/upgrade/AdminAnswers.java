@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
@@ -97,10 +98,19 @@ final class AdminAnswers {
 
     /** Asks again, and fails with each value that was lost or changed. */
     void assertSameFrom(Program admin) {
+        assertFrom(admin, (_, before) -> before);
+    }
+
+    /** The same after the upgrade, which changes what the changelog announces. */
+    void assertUpgradedFrom(Program admin) {
+        assertFrom(admin, AdminAnswers::expected);
+    }
+
+    private void assertFrom(Program admin, BiFunction<String, JsonNode, JsonNode> expected) {
         assertAll(answers.entrySet().stream()
                 .map(answer -> () -> eventually()
                         .untilAsserted(() -> assertThat(AnswerChanges.between(
-                                        expected(answer.getKey(), answer.getValue()),
+                                        expected.apply(answer.getKey(), answer.getValue()),
                                         admin.json(answer.getKey()),
                                         ignored(answer.getKey())))
                                 .as(answer.getKey())

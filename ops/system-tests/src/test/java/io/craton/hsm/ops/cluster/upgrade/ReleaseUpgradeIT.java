@@ -132,8 +132,8 @@ class ReleaseUpgradeIT {
     @Test
     @Order(3)
     void operatorsGetTheSameAnswersWithEitherCommandLine() {
-        answers.assertSameFrom(oldAdmin::json);
-        answers.assertSameFrom(admin::json);
+        answers.assertUpgradedFrom(oldAdmin::json);
+        answers.assertUpgradedFrom(admin::json);
         assertThat(admin.done("key public-key late" + cluster.inToken())).isEqualTo(lateKey);
     }
 
@@ -163,6 +163,7 @@ class ReleaseUpgradeIT {
     void theOldTokenBackupRestores() {
         String token = " --token " + nodes.token();
         admin.doneApproved(nodes, "token delete --yes" + token);
+        admin.doneApproved(nodes, "token purge --yes" + token);
         admin.doneApproved(
                 nodes,
                 "token restore %1$s --share-file %1$s.share-1 --share-file %1$s.share-2 --slot 0 --so-pin-file %2$s --pin-file %3$s"
