@@ -10,7 +10,7 @@ import io.craton.hsm.ops.cli.command.Confirmation;
 import io.craton.hsm.ops.cli.command.TextTable;
 import io.craton.hsm.ops.program.CliException;
 import io.craton.hsm.ops.program.ExitCode;
-import io.craton.hsm.ops.route.Periods;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -42,9 +42,9 @@ final class DeletedTokenCommands {
                         it.label(),
                         Integer.toString(it.slot()),
                         it.contents(),
-                        Periods.time(it.deletedAt().toEpochMilli()),
+                        it.deletedAt().truncatedTo(ChronoUnit.SECONDS),
                         it.deletedBy(),
-                        Periods.time(it.erasedAt().toEpochMilli()));
+                        it.erasedAt().truncatedTo(ChronoUnit.SECONDS));
             }
             return table.toString();
         }
