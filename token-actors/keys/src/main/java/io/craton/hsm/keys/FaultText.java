@@ -97,8 +97,9 @@ public record FaultText(String cause, String nextStep) {
                         "Check them with 'craton-admin key show'.");
             case KEY_EXHAUSTED ->
                 new FaultText(
-                        "The key has reached a usage limit, or is blocked after a restore",
-                        "See 'craton-admin key limit show'.");
+                        "A usage limit of the key allows no further use",
+                        "Run 'craton-admin key limit show'. After a restore, an operator must first enter how often the"
+                                + " key was used.");
             case ARGUMENTS_BAD,
                     ATTRIBUTE_TYPE_INVALID,
                     ATTRIBUTE_VALUE_INVALID,

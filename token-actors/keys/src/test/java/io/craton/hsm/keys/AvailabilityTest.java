@@ -11,8 +11,10 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Availability;
+import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
@@ -29,6 +31,7 @@ import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.use.KeyOperations;
 import java.time.Duration;
@@ -278,6 +281,21 @@ final class AvailabilityTest {
                         Availability.Level.ENABLED,
                         List.of(Obstacle.OPERATION_FORBIDDEN),
                         List.of(LimitedOperation.ENCRYPT, LimitedOperation.DECRYPT)));
+    }
+
+    @Test
+    void anAliasHasTheAnswerOfItsKey() {
+        Key key = token.generate("aliased", "aes", KeyPurpose.ENCRYPT);
+        Key alias = keys().secrets()
+                .createPlaceholder(
+                        "alias-of-aliased",
+                        Placeholder.ALIAS.attributes(""),
+                        KeyCreation.DEFAULT.basedOn(CreationBasis.Relation.ALIAS, KeyTarget.of(key)));
+        assertThat(keys().availability(alias).inWords()).isEqualTo("enabled");
+
+        keys().states().set(key, KeyState.DEACTIVATED, "test");
+
+        assertThat(keys().availability(alias).inWords()).isEqualTo("decrypt-only (deactivated)");
     }
 
     @Test

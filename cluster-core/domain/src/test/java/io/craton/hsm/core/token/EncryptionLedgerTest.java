@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.mechanism.KeyType;
+import io.craton.hsm.core.object.AttributeType;
+import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.usage.KeyUser;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +47,30 @@ final class EncryptionLedgerTest {
         }
         assertThat(next).isEqualTo(limit);
         return state;
+    }
+
+    @Test
+    void showsAKeyWithoutEncryptionsLeftAsDecryptOnly() {
+        KeyDriver token = new KeyDriver();
+        ObjectHandle usedUp = token.store(new KeyUser("shop", false), aesKey(KEY));
+        ObjectHandle other = token.store(new KeyUser("shop", false), aesKey(key(2)));
+
+        token.done(Decision.accepted(
+                new TokenEvent.EncryptionsReserved(KEY, 0, TokenLimits.MAX_ENCRYPTIONS), Result.NOTHING));
+
+        assertThat(token.availability(usedUp).inWords()).isEqualTo("decrypt-only (ivs-used-up)");
+        assertThat(token.availability(other).inWords()).isEqualTo("enabled");
+    }
+
+    private static Attributes aesKey(Octets value) {
+        return Attributes.builder()
+                .put(ObjectClass.SECRET_KEY)
+                .put(KeyType.AES)
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.ENCRYPT, true)
+                .put(AttributeType.DECRYPT, true)
+                .put(AttributeType.VALUE, value)
+                .build();
     }
 
     @Test

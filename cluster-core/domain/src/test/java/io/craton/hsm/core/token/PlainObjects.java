@@ -46,6 +46,14 @@ public record PlainObjects(TokenState state) implements ObjectReader {
         return state.catalog().having(terms, after);
     }
 
+    /** The value of a secret key stands for its fingerprint. */
+    @Override
+    public Optional<Octets> fingerprint(StoredObject object) {
+        return read(object)
+                .filter(it -> it.objectClass().equals(Optional.of(ObjectClass.SECRET_KEY)))
+                .flatMap(it -> it.bytes(AttributeType.VALUE));
+    }
+
     @Override
     public StoredObject indexed(StoredObject object) {
         return read(object)
