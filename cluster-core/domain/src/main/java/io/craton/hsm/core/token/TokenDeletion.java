@@ -13,9 +13,9 @@ import java.util.List;
 public record TokenDeletion(
         RequestId request, UserAndTime by, long eraseMillis, List<FormerGrant> grants, List<FormerRule> rules) {
 
-    /** @param application a later application of the same name is another owner */
+    /** A grant that named the token. A later application of the same name does not get it back. */
     public record FormerGrant(OwnerId application, String text) {}
 
-    /** @param effect its label */
+    /** An approval rule of the token, by the label of its effect. */
     public record FormerRule(String effect, int approvers) {}
 }
