@@ -33,15 +33,15 @@ public enum Restriction {
         return user.isOperator()
                 || before.authors().stream()
                         .allMatch(it ->
-                                it.user().equals(user) || !it.restriction().isLoosened(before, after));
+                                it.user().equals(user) || !it.restriction().forbidsMore(before, after));
     }
 
     /** The authors after this user has made the change. */
     public static List<Author> authors(KeyUser user, StateRecord before, StateRecord after) {
         Stream<Author> added =
-                Stream.of(values()).filter(it -> it.isLoosened(after, before)).map(it -> new Author(it, user));
+                Stream.of(values()).filter(it -> it.forbidsMore(after, before)).map(it -> new Author(it, user));
         return bounded(Stream.concat(before.authors().stream(), added)
-                .filter(it -> it.restriction().isLoosened(after, StateRecord.NONE))
+                .filter(it -> it.restriction().forbidsMore(after, StateRecord.NONE))
                 .toList());
     }
 
@@ -54,14 +54,14 @@ public enum Restriction {
                 .toList();
     }
 
-    /** Whether the second record permits something that this restriction forbids in the first. */
-    private boolean isLoosened(StateRecord before, StateRecord after) {
+    /** Whether this restriction forbids something in one record that it permits in the other. */
+    private boolean forbidsMore(StateRecord one, StateRecord other) {
         return this == FORBIDDEN_OPERATIONS
-                ? !before.constraints()
+                ? !one.constraints()
                         .ofVersion()
                         .permitted()
-                        .containsAll(after.constraints().ofVersion().permitted())
-                : strictness(after) < strictness(before);
+                        .containsAll(other.constraints().ofVersion().permitted())
+                : strictness(other) < strictness(one);
     }
 
     private long strictness(StateRecord record) {

@@ -74,7 +74,7 @@ public enum Stop {
      * that are the only way to read existing data, unless they sign with every key.
      */
     boolean refuses(Attributes key, UseEffects effects) {
-        return this == SUSPENDED || this == DELETION_SCHEDULED || this == BEFORE_PROCESS_START
+        return (this == SUSPENDED || this == DELETION_SCHEDULED || this == BEFORE_PROCESS_START)
                 ? effects.needPermission(key).stream().anyMatch(this::refuses)
                 : effects.alwaysInclude(Operation.SIGN) && refuses(Operation.SIGN);
     }

@@ -179,7 +179,7 @@ final class KeyLists {
 
     /** The share of {@link #MAX_SCANNED} that reading an object takes. */
     private long cost(ObjectHandle object) {
-        return 1 + state.outline(object).orElseThrow().bytes() / SCANNED_BYTES;
+        return 1L + state.outline(object).orElseThrow().bytes() / SCANNED_BYTES;
     }
 
     private long costOfVersions(ObjectHandle object) {

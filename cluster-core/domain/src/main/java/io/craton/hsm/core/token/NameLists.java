@@ -2,6 +2,7 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.catalog.HandleIndex;
+import io.craton.hsm.core.catalog.ObjectCatalog;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key.Part;
 import io.craton.hsm.core.key.KeyQuestion;
@@ -66,7 +67,11 @@ final class NameLists {
             return false;
         }
         List<Long> parents = keys.reader().storedForms(own);
-        while (keys.state().catalog().subfolder(parents, reached.group()).orElse(null) instanceof Long subfolder) {
+        ObjectCatalog catalog = keys.state().catalog();
+        for (Optional<Long> next = catalog.subfolder(parents, reached.group());
+                next.isPresent();
+                next = catalog.subfolder(parents, reached.group())) {
+            long subfolder = next.get();
             if (subfolder != reached.group()) {
                 reached = new HandleIndex.Entry(subfolder, TokenKeys.START);
             }

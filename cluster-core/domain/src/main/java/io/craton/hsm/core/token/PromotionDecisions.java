@@ -185,7 +185,7 @@ final class PromotionDecisions {
         return rules.isLabelTaken(current, newer.number()) ? Optional.of(KeyRefusal.LABEL_IN_USE) : Optional.empty();
     }
 
-    /** Takes back the {@link #deactivation} that is still to come. */
+    /** Takes back the {@link RotationRules#deactivation} that is still to come. */
     private Stream<TokenEvent> withoutOverlap(Member previous) {
         Part main = previous.parts().getFirst();
         return state.lifecycles().states().of(main.handle()).scheduledEnd().stream()

@@ -126,7 +126,13 @@ final class KeyDriver {
 
     Availability availability(ObjectHandle part) {
         return new AvailabilityRules(
-                        nowMillis, true, false, _ -> null, it -> it.limits().orElseThrow())
+                        nowMillis,
+                        true,
+                        false,
+                        _ -> {
+                            throw new AssertionError("the token has no device");
+                        },
+                        it -> it.limits().orElseThrow())
                 .of(key(part).selectedVersion());
     }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
@@ -23,6 +24,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -47,14 +49,26 @@ final class KeyHistoryTest {
 
     private static final class ModelObject {
         ObjectHandle handle;
-        ModelKey key;
+        final ModelKey key;
+
+        @Nullable
         ModelObject original;
-        String value;
+
+        final String value;
         boolean isSuspended;
         boolean isStoppedForGood;
         boolean isCompromised;
+
+        @Nullable
         KeyUser disabledBy;
+
         boolean isDisabledByOperator;
+
+        ModelObject(ObjectHandle handle, ModelKey key, String value) {
+            this.handle = handle;
+            this.key = key;
+            this.value = value;
+        }
 
         ModelObject root() {
             return original == null ? this : original;
@@ -75,7 +89,7 @@ final class KeyHistoryTest {
 
     private final List<String> history = new ArrayList<>();
     private final KeyDriver token = new KeyDriver();
-    private Random random;
+    private final Random random = new Random();
     private int names;
 
     static IntStream seeds() {
@@ -85,7 +99,7 @@ final class KeyHistoryTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void everyObjectSignsExactlyWhenTheModelSaysSo(int seed) {
-        random = new Random(seed * 7_919L);
+        random.setSeed(seed * 7_919L);
         for (int i = 0; i < STEPS; i++) {
             token.advance(1_000);
             if (live.isEmpty() || random.nextInt(12) == 0) {
@@ -140,7 +154,7 @@ final class KeyHistoryTest {
                 .isTrue();
     }
 
-    private void create(String value, ModelObject source) {
+    private void create(String value, @Nullable ModelObject source) {
         String name = "name " + names++;
         ObjectHandle handle = source == null ? token.create(SHOP, name, value) : token.copy(SHOP, source.handle, name);
         history.add(handle + " has " + value + (source == null ? "" : " as a copy of " + source.handle));
@@ -148,10 +162,7 @@ final class KeyHistoryTest {
     }
 
     private ModelObject add(ObjectHandle handle, ModelKey key, String value) {
-        ModelObject object = new ModelObject();
-        object.handle = handle;
-        object.key = key;
-        object.value = value;
+        ModelObject object = new ModelObject(handle, key, value);
         key.versions.add(object);
         live.add(object);
         return object;
@@ -223,7 +234,7 @@ final class KeyHistoryTest {
     private void limit(ModelObject it) {
         ModelKey key = it.root().key;
         if (key.usesLeft == Long.MAX_VALUE) {
-            key.usesLeft = 1 + random.nextInt(2);
+            key.usesLeft = 1L + random.nextInt(2);
             require(it, KeyDriver.limit(key.usesLeft, 0));
         }
     }
@@ -303,7 +314,7 @@ final class KeyHistoryTest {
             return;
         }
         ObjectHandle id = List.copyOf(deleted.keySet()).get(random.nextInt(deleted.size()));
-        List<ModelObject> objects = deleted.get(id);
+        List<ModelObject> objects = Objects.requireNonNull(deleted.get(id));
         boolean hasOriginals = objects.stream().allMatch(it -> objects.contains(it.root()) || live.contains(it.root()));
         // The model does not know the restrictions that a lone copy keeps, or the times of suspensions.
         if (objects.stream().anyMatch(it -> it.original != null && !objects.contains(it.original) && hasOriginals)

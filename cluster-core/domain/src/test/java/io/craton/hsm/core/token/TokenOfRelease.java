@@ -28,7 +28,7 @@ public final class TokenOfRelease {
         return new TokenKeys(token.restarted(), new PlainObjects(token.state()));
     }
 
-    /** @param ancestors of a copy, the oldest first */
+    /** Stores a key. A copy has ancestors, the oldest first. */
     public ObjectHandle store(String name, ObjectHandle... ancestors) {
         Attributes.Builder key = KeyDriver.privateKey(name, name).toBuilder();
         ByteBuffer listed = ByteBuffer.allocate(ancestors.length * Long.BYTES);

@@ -8,7 +8,6 @@ import io.craton.hsm.ops.launcher.Commands.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +50,15 @@ class LintIT {
     }
 
     @Test
+    void reportsTheFindingsOfEveryJavaFile() throws IOException, InterruptedException {
+        String content = "class %s { public String toString() { return \"\"; } }\n";
+        Path first = Files.writeString(directory.resolve("First.java"), content.formatted("First"));
+        Path second = Files.writeString(directory.resolve("Second.java"), content.formatted("Second"));
+
+        assertThat(lint(first.toString(), second.toString()).fails(1).err()).contains("First.java:1", "Second.java:1");
+    }
+
+    @Test
     void choosesNewFilesAndLeavesThoseOfTheFirstRelease() throws IOException, InterruptedException {
         assertThat(lint("--list").succeeds().out().lines())
                 .contains("shell bin/lint", "javascript ops/lint/eslint.config.mjs")
@@ -58,9 +66,10 @@ class LintIT {
                 .doesNotContain("shell bin/test");
     }
 
-    private Result lint(String argument) throws IOException, InterruptedException {
+    private Result lint(String... arguments) throws IOException, InterruptedException {
         Result result = new Commands(directory)
-                .run(List.of(Repository.resolve("bin/lint").toString(), argument));
+                .run(Stream.concat(Stream.of(Repository.resolve("bin/lint").toString()), Stream.of(arguments))
+                        .toList());
         assumeTrue(result.exitCode() != LINTER_MISSING, result.err());
         return result;
     }

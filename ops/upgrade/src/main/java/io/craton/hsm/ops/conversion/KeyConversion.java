@@ -53,7 +53,7 @@ public final class KeyConversion implements TokenConversion {
         ConversionProgress progress = state.lifecycles().conversion();
         return !progress.isDone()
                 && state.identity().isPresent()
-                && (progress.stage() != Stage.PRIVATE_OBJECTS.ordinal() || state.hasDataKey());
+                && (stageOf(progress) != Stage.PRIVATE_OBJECTS || state.hasDataKey());
     }
 
     @Override
@@ -61,7 +61,7 @@ public final class KeyConversion implements TokenConversion {
         TokenState state = keys.state();
         ConversionProgress progress = state.lifecycles().conversion();
         DuplicatedKeys duplicates = state.lifecycles().duplicates();
-        return switch (Stage.values()[progress.stage()]) {
+        return switch (stageOf(progress)) {
             case PUBLIC_OBJECTS -> objects(keys, progress, false);
             case PRIVATE_OBJECTS -> objects(keys, progress, true);
             case ORPHANS -> replaced(state, progress, duplicates.originals().after(progress.reached()));
@@ -71,6 +71,10 @@ public final class KeyConversion implements TokenConversion {
                         progress,
                         duplicates.copied().after(progress.reached()).map(it -> Map.entry(it.getKey(), it.getKey())));
         };
+    }
+
+    private static Stage stageOf(ConversionProgress progress) {
+        return List.of(Stage.values()).get(progress.stage());
     }
 
     private static List<TokenEvent> objects(TokenKeys keys, ConversionProgress progress, boolean arePrivate) {

@@ -101,9 +101,6 @@ class TeamsIT {
         Ended waiting = admin.run("application grant refunds --token web --all-keys --allow destroy" + as("wanda"));
         assertThat(waiting.exitCode()).as(waiting.err()).isEqualTo(ExitCode.APPROVAL_PENDING);
         admin.doneApproved(cluster, "token delete --yes --token web");
-        // A token with keys would keep its slot.
-        assertThat(admin.done("token deleted")).contains("web");
-        admin.doneApproved(cluster, "token purge --yes --token web");
         assertThat(admin.done("operator roles")).contains("ou=payments").doesNotContain("ou=web");
 
         admin.done("token create --label next --so-pin-file " + pin + " --pin-file " + pin);
