@@ -26,8 +26,18 @@ import java.util.stream.Stream;
  * @param effects including those that could follow from it
  * @param tokens {@link SlotSet#ALL} for the whole cluster
  * @param usesKeyOnApproval whether the call needs an approval even without a rule
+ * @param formerRules those of a deleted token that the call concerns
  */
-public record Impact(AdminOperation operation, Set<Effect> effects, SlotSet tokens, boolean usesKeyOnApproval) {
+public record Impact(
+        AdminOperation operation,
+        Set<Effect> effects,
+        SlotSet tokens,
+        boolean usesKeyOnApproval,
+        ApprovalRules formerRules) {
+    public Impact(AdminOperation operation, Set<Effect> effects, SlotSet tokens, boolean usesKeyOnApproval) {
+        this(operation, effects, tokens, usesKeyOnApproval, ApprovalRules.NONE);
+    }
+
     private Impact(AdminOperation operation, Set<Effect> effects, SlotSet tokens) {
         this(operation, effects, tokens, operation.effects().contains(Effect.USE));
     }
@@ -77,12 +87,19 @@ public record Impact(AdminOperation operation, Set<Effect> effects, SlotSet toke
         return new Impact(operation, all, tokens);
     }
 
+    /** For a call about a deleted token, whose rules the cluster no longer has. */
+    public Impact alsoUnder(ApprovalRules former) {
+        return new Impact(operation, effects, tokens, usesKeyOnApproval, former);
+    }
+
     /** The break-glass account manages operators without approval, because approvers may be unable to sign in. */
     public int approvals(ApprovalRules rules, Operator caller) {
         return caller.id().equals(BreakGlass.ID)
                         && operation.permission().equals(Optional.of(Permission.MANAGE_OPERATORS))
                 ? 0
-                : Math.max(rules.strictest(effects, tokens), usesKeyOnApproval ? rules.forUse(tokens) : 0);
+                : Math.max(
+                        Math.max(rules.strictest(effects, tokens), formerRules.strictest(effects, tokens)),
+                        usesKeyOnApproval ? rules.forUse(tokens) : 0);
     }
 
     /** Throws a {@link Refusal} unless the operator's roles cover the call. */

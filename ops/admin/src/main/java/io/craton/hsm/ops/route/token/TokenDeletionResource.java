@@ -6,6 +6,7 @@ import io.craton.hsm.auth.settings.ApprovalRules;
 import io.craton.hsm.auth.settings.OperatorSettings;
 import io.craton.hsm.auth.state.OperatorState.OperatorStateUnavailableException;
 import io.craton.hsm.core.Wording;
+import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.admin.Effect;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -23,6 +24,7 @@ import io.craton.hsm.ops.api.token.TokenApi.BlankRequest;
 import io.craton.hsm.ops.api.token.TokenApi.TokenChanged;
 import io.craton.hsm.ops.route.ApiCall;
 import io.craton.hsm.ops.route.ChangeSummary;
+import io.craton.hsm.ops.route.Impact;
 import io.craton.hsm.ops.route.NodeAccess;
 import io.craton.hsm.ops.route.Parameters;
 import io.craton.hsm.ops.route.Refusals;
@@ -57,12 +59,21 @@ public final class TokenDeletionResource {
                                                 "removes the grants of",
                                                 token.token().grants().named()))),
                 Route.of(TokenApi.LIST_DELETED, this::list),
-                Route.of(TokenApi.UNDELETE, this::undelete).describedBy(this::describeUndeletion),
-                Route.of(TokenApi.PURGE, this::purge).describedBy(call -> {
-                    DeletedToken token = deleted(call, call.request().serial());
-                    return summary(
-                            "Erase " + name(token) + " permanently, with " + Wording.count(token.keys(), "key"), token);
-                }));
+                Route.of(TokenApi.UNDELETE, this::undelete)
+                        .assessedBy(call -> impact(
+                                AdminOperation.TOKEN_UNDELETE,
+                                call,
+                                call.request().serial()))
+                        .describedBy(this::describeUndeletion),
+                Route.of(TokenApi.PURGE, this::purge)
+                        .assessedBy(call -> impact(
+                                AdminOperation.TOKEN_PURGE, call, call.request().serial()))
+                        .describedBy(call -> {
+                            DeletedToken token = deleted(call, call.request().serial());
+                            return summary(
+                                    "Erase " + name(token) + " permanently, with " + Wording.count(token.keys(), "key"),
+                                    token);
+                        }));
     }
 
     private Empty delete(ApiCall<BlankRequest> call) {
@@ -144,6 +155,14 @@ public final class TokenDeletionResource {
             throw RecoveryResource.refused(Fault.ARGUMENTS_BAD);
         }
         return token;
+    }
+
+    private Impact impact(AdminOperation operation, ApiCall<?> call, String serial) {
+        Impact impact = Impact.of(operation);
+        // Others must not learn what the slot has.
+        impact.requireAllowed(call.caller());
+        return impact.alsoUnder(withRules(
+                ApprovalRules.NONE, Parameters.slot(call), deleted(call, serial).deletion()));
     }
 
     private static String name(DeletedToken token) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.craton.hsm.ops.cluster.AdminProgram;
+import io.craton.hsm.ops.cluster.AdminProgram.Ended;
 import io.craton.hsm.ops.cluster.ClientCommand;
 import io.craton.hsm.ops.cluster.TestCluster;
 import io.craton.hsm.ops.program.ExitCode;
@@ -29,10 +30,11 @@ final class TokenUndeletionIT {
             String token = " --token " + cluster.token();
             Path value = Files.writeString(directory.resolve("value"), PASSWORD);
             admin.done("secret put db " + value + token + " --pin-file " + cluster.pinFile());
-            admin.done("application create shop");
+            admin.done("application add shop");
             admin.doneApproved(cluster, "application grant shop --all-keys --allow use" + token);
             JsonNode grants = grants(admin);
             assertThat(grants).isNotEmpty();
+            admin.doneApproved(cluster, "approval require access 1" + token);
             cluster.lead("n2");
             cluster.craton("down", "n3");
 
@@ -44,7 +46,10 @@ final class TokenUndeletionIT {
             cluster.lead("n3");
             assertThat(admin.json("token deleted").findValuesAsText("label")).containsExactly(cluster.token());
 
-            admin.doneApproved(cluster, "token undelete" + token);
+            // The token's own rule still applies.
+            Ended requested = admin.run("token undelete" + token);
+            assertThat(requested.exitCode()).as(requested.err()).isEqualTo(ExitCode.APPROVAL_PENDING);
+            assertThat(admin.approve(cluster, requested.err()).exitCode()).isZero();
 
             assertThat(grants(admin)).isEqualTo(grants);
             assertThat(admin.json("token deleted").path("tokens")).isEmpty();

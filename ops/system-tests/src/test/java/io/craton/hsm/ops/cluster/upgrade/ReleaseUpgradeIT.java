@@ -162,8 +162,8 @@ class ReleaseUpgradeIT {
     @Order(6)
     void theOldTokenBackupRestores() {
         String token = " --token " + nodes.token();
+        admin.doneApproved(nodes, "token policy --keep-deleted 0" + token);
         admin.doneApproved(nodes, "token delete --yes" + token);
-        admin.doneApproved(nodes, "token purge --yes" + token);
         admin.doneApproved(
                 nodes,
                 "token restore %1$s --share-file %1$s.share-1 --share-file %1$s.share-2 --slot 0 --so-pin-file %2$s --pin-file %3$s"
