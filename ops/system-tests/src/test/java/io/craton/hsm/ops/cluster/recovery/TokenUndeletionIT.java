@@ -30,8 +30,7 @@ final class TokenUndeletionIT {
             String token = " --token " + cluster.token();
             Path value = Files.writeString(directory.resolve("value"), PASSWORD);
             admin.done("secret put db " + value + token + " --pin-file " + cluster.pinFile());
-            admin.done("application add shop");
-            admin.doneApproved(cluster, "application grant shop --all-keys --allow use" + token);
+            admin.done("application onboard shop --for pkcs11 --all-keys --out " + directory.resolve("shop") + token);
             JsonNode grants = grants(admin);
             assertThat(grants).isNotEmpty();
             admin.doneApproved(cluster, "approval require access 1" + token);
