@@ -20,7 +20,7 @@
 @else
     <table class="stack">
         <thead><tr>
-            <th scope="col">Name</th><th scope="col">Deleted</th><th scope="col">Erased</th><th scope="col"><span class="unseen">Actions</span></th>
+            <th scope="col">Name</th><th scope="col">Deleted</th><th scope="col">Kept until</th><th scope="col"><span class="unseen">Actions</span></th>
         </tr></thead>
         <tbody>
         @for(Deletion.DeletedKey key : found.keys())
@@ -29,7 +29,7 @@
             <tr>
                 <th scope="row">${name}<span class="sub">${key.what()}, handle ${key.key()}</span></th>
                 <td data-label="Deleted">@template.ui.time(frame = frame, at = key.deletedAt())<span class="sub">by ${key.deletedBy()}</span></td>
-                <td data-label="Erased">@template.ui.time(frame = frame, at = key.erasedAt())</td>
+                <td data-label="Kept until">@template.ui.time(frame = frame, at = key.erasedAt())</td>
                 <td class="actions">
                     @template.ui.confirm(frame = frame, requires = AdminOperation.KEY_UNDELETE, label = "Undelete", about = name,
                         action = path + "/" + key.key() + "/undelete",

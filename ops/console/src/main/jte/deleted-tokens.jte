@@ -10,7 +10,7 @@
 @if(!found.tokens().isEmpty())
     <table class="stack">
         <thead><tr>
-            <th scope="col">Token</th><th scope="col">Deleted</th><th scope="col">Erased</th><th scope="col"><span class="unseen">Actions</span></th>
+            <th scope="col">Token</th><th scope="col">Deleted</th><th scope="col">Kept until</th><th scope="col"><span class="unseen">Actions</span></th>
         </tr></thead>
         <tbody>
         @for(SlotView.Deleted token : found.tokens())
@@ -20,7 +20,7 @@
             <tr>
                 <th scope="row">${token.label()}<span class="sub">${token.contents()}, slot ${token.slot()}</span></th>
                 <td data-label="Deleted">@template.ui.time(frame = frame, at = token.deletedAt())<span class="sub">by ${token.deletedBy()}</span></td>
-                <td data-label="Erased">@template.ui.time(frame = frame, at = token.erasedAt())</td>
+                <td data-label="Kept until">@template.ui.time(frame = frame, at = token.erasedAt())</td>
                 <td class="actions">
                     @template.ui.confirm(frame = frame, requires = AdminOperation.TOKEN_UNDELETE, label = "Undelete", about = about,
                         action = path + "/undelete", fields = serial, cli = "craton-admin token undelete --slot " + token.slot(),

@@ -2,8 +2,8 @@ package io.craton.hsm.kms;
 
 import java.util.Collection;
 import java.util.Collections;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Collects the names for a list without pages, and reserves the request's memory for each. Not thread-safe.
@@ -12,7 +12,7 @@ public final class ListedNames {
     /** For the objects that hold a name. */
     private static final int BYTES_PER_NAME = 32;
 
-    private final SortedSet<String> names = new TreeSet<>();
+    private final Set<String> names = new HashSet<>();
     private long bytes = KmsRequest.PAGE_BYTES;
 
     /** Reserves memory for the page of keys that is being read, or throws as {@link KmsRequest#reserveResult}. */
@@ -33,7 +33,7 @@ public final class ListedNames {
         }
     }
 
-    public Collection<String> sorted() {
+    public Collection<String> all() {
         return Collections.unmodifiableCollection(names);
     }
 }

@@ -18,7 +18,7 @@ public enum Effect {
     USE("Use a key on approval (always at least one), or stop requiring approval for it"),
     ACCESS("Widen access to keys: grants, credentials, PINs, imports, limits and policies"),
     OVERRIDE(
-            "Delete, reset or back up a token without its PIN, purge deleted keys, or replace the cluster key's protection"),
+            "Delete, reset or back up a token without its PIN, purge a key or token, or replace the cluster key's protection"),
     CLUSTER("Add or remove nodes, upgrade, or replace the cluster's own keys"),
     OPERATORS("Widen what operators can do: roles, certificates, providers and these rules");
 

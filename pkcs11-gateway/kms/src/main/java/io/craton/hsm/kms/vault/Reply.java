@@ -2,13 +2,15 @@ package io.craton.hsm.kms.vault;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -54,10 +56,12 @@ public record Reply(int status, Form form, @Nullable ObjectNode content) {
      */
     public static Reply keys(Parameters request, Collection<String> names, Map<String, ObjectNode> details) {
         int limit = request.number("limit", 0);
-        List<String> page = new TreeSet<>(names)
-                .tailSet(request.text("after").orElse(""), false).stream()
-                        .limit(limit > 0 ? limit : names.size())
-                        .toList();
+        // Vault orders names by their bytes.
+        TreeMap<Octets, String> sorted = new TreeMap<>();
+        names.forEach(name -> sorted.put(utf8(name), name));
+        List<String> page = sorted.tailMap(utf8(request.text("after").orElse("")), false).values().stream()
+                .limit(limit > 0 ? limit : names.size())
+                .toList();
         ObjectNode data = object();
         page.forEach(data.putArray("keys")::add);
         if (!details.isEmpty()) {
@@ -116,5 +120,9 @@ public record Reply(int status, Form form, @Nullable ObjectNode content) {
     @Override
     public String toString() {
         return "a reply with the status " + status;
+    }
+
+    private static Octets utf8(String text) {
+        return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -76,7 +76,7 @@ final class SlotViews {
                 slot.value(),
                 token.label(),
                 token.serial(),
-                token.objects() == 0 ? "only deleted keys" : contents(token.objects(), token.keys()),
+                contents(token),
                 applications,
                 Instant.ofEpochMilli(deletion.by().atMillis()),
                 deletion.by().user().name(),
@@ -95,6 +95,10 @@ final class SlotViews {
             words = words(pin.failures(), locked, pin.triesLeft(), List.of());
         }
         return new ApplicationPin(pin.application(), pin.isRevoked(), locked, pin.failures(), words);
+    }
+
+    static String contents(DeletedToken token) {
+        return token.objects() == 0 ? "only deleted keys" : contents(token.objects(), token.keys());
     }
 
     private static String contents(int objects, int keys) {

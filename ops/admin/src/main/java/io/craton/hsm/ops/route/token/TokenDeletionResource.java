@@ -54,7 +54,7 @@ public final class TokenDeletionResource {
                         .describedBy(call -> TokenWording.describe(
                                 access,
                                 call,
-                                token -> "Delete " + token.name() + ": " + token.loss()
+                                token -> "Delete " + token.name() + ": " + token.lossByDeletion()
                                         + TokenWording.clause(
                                                 "removes the grants of",
                                                 token.token().grants().named()))),
@@ -71,8 +71,7 @@ public final class TokenDeletionResource {
                         .describedBy(call -> {
                             DeletedToken token = deleted(call, call.request().serial());
                             return summary(
-                                    "Erase " + name(token) + " permanently, with " + Wording.count(token.keys(), "key"),
-                                    token);
+                                    "Erase " + name(token) + " permanently, with " + SlotViews.contents(token), token);
                         }));
     }
 
@@ -188,7 +187,7 @@ public final class TokenDeletionResource {
         String label = freeLabel(call, token);
         return summary(
                 "Bring back " + name(token) + (label.equals(token.label()) ? "" : " as " + Wording.quote(label))
-                        + TokenWording.clause("gives back the grants of", applications.formerHolders(token.deletion()))
+                        + TokenWording.clause("restores the grants of", applications.formerHolders(token.deletion()))
                         + TokenWording.clause(
                                 "existing grants give access to",
                                 applications.grants(Parameters.slot(call)).all()),
@@ -211,8 +210,8 @@ public final class TokenDeletionResource {
                 slot.value(),
                 label,
                 "Token " + Wording.quote(label) + " is back"
-                        + TokenWording.clause("gave back the grants of", applications.formerHolders(token.deletion()))
-                        + ". Roles that were limited to it must be granted again.");
+                        + TokenWording.clause("restored the grants of", applications.formerHolders(token.deletion()))
+                        + ". If roles were limited to it, grant them again.");
     }
 
     private static ApprovalRules withRules(ApprovalRules present, SlotId slot, TokenDeletion deletion) {

@@ -300,7 +300,9 @@ public final class TokenResource {
     }
 
     private static String retention(int days) {
-        return days == 0 ? "erase deleted keys at once" : "keep deleted keys for " + Wording.count(days, "day");
+        return days == 0
+                ? "erase deleted keys at once, and make its own deletion final"
+                : "keep deleted keys for " + Wording.count(days, "day");
     }
 
     private TokenChanged setRetention(TokenWording token, ApiCall<TokenApi.RetentionRequest> call) {
@@ -316,7 +318,7 @@ public final class TokenResource {
                 token.slot(),
                 token.label(),
                 "The " + token.name() + " will " + retention(days)
-                        + ". Keys that are already deleted keep their time.");
+                        + ". Keys that are already deleted keep their retention period.");
     }
 
     private TokenWording withValidPolicy(ApiCall<TokenApi.PolicyRequest> call) {

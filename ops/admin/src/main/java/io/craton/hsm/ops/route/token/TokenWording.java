@@ -77,6 +77,15 @@ public record TokenWording(int slot, SlotView.Token token) {
                                         + Wording.quote(token.device().name()));
     }
 
+    /** As {@link #loss}, and whether the deletion can be undone. */
+    String lossByDeletion() {
+        int days = token.policy().keepDeletedDays();
+        if (days == 0) {
+            return loss() + "; this cannot be undone";
+        }
+        return token.contents().isEmpty() ? loss() : loss() + " after " + count(days, "day");
+    }
+
     /** A clause about applications, such as {@code ; loses access: "web"}; empty if there are none. */
     public static String clause(String what, List<String> names) {
         return names.isEmpty()

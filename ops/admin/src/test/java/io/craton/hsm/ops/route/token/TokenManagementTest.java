@@ -280,11 +280,15 @@ class TokenManagementTest {
     }
 
     @Test
-    void aPurgeFreesTheSlot() {
+    void aPurgeSaysWhatIsLostAndFreesTheSlot() {
         generate("aes");
         BlankRequest serial = new BlankRequest(Objects.requireNonNull(token().serial()));
         assertRefused(call(AdminOperation.TOKEN_PURGE, serial, "slot", "0"), 404, null);
+        assertThat(describe(AdminOperation.TOKEN_DESTROY, serial))
+                .isEqualTo("Delete token \"payments\": destroys 1 key after 7 days");
         value(delete(), Empty.class);
+        assertThat(describe(AdminOperation.TOKEN_PURGE, serial))
+                .isEqualTo("Erase the deleted token \"payments\" permanently, with 1 key");
 
         value(call(AdminOperation.TOKEN_PURGE, serial, "slot", "0"), TokenChanged.class);
 

@@ -86,7 +86,7 @@ public record SlotView(
         public String undoingInWords() {
             return keepDeletedDays == 0
                     ? "This cannot be undone."
-                    : "Its keys are erased after " + Wording.count(keepDeletedDays, "day") + ".";
+                    : "A token that has objects can be undeleted for " + Wording.count(keepDeletedDays, "day") + ".";
         }
 
         public static Policy of(TokenPolicy policy) {

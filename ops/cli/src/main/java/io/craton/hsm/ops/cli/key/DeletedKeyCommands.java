@@ -59,7 +59,7 @@ final class DeletedKeyCommands {
         }
 
         private static String table(Deletion.DeletedList list) {
-            TextTable table = new TextTable("NAME", "HANDLE", "KIND", "OBJECTS", "DELETED", "BY", "ERASED");
+            TextTable table = new TextTable("NAME", "HANDLE", "KIND", "OBJECTS", "DELETED", "BY", "KEPT UNTIL");
             list.keys()
                     .forEach(it -> table.row(
                             it.name(),

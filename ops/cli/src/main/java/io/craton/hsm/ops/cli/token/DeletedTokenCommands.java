@@ -1,5 +1,6 @@
 package io.craton.hsm.ops.cli.token;
 
+import io.craton.hsm.core.Wording;
 import io.craton.hsm.ops.api.Empty;
 import io.craton.hsm.ops.api.token.SlotView;
 import io.craton.hsm.ops.api.token.TokenApi;
@@ -13,6 +14,7 @@ import io.craton.hsm.ops.program.ExitCode;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,7 +38,7 @@ final class DeletedTokenCommands {
         }
 
         private static String table(TokenApi.DeletedTokens list) {
-            TextTable table = new TextTable("LABEL", "SLOT", "CONTENTS", "DELETED", "BY", "ERASED");
+            TextTable table = new TextTable("LABEL", "SLOT", "CONTENTS", "DELETED", "BY", "KEPT UNTIL");
             for (SlotView.Deleted it : list.tokens()) {
                 table.row(
                         it.label(),
@@ -79,7 +81,10 @@ final class DeletedTokenCommands {
                 throw new CliException(
                         ExitCode.USAGE,
                         "the deleted tokens in slots "
-                                + found.stream().map(SlotView.Deleted::slot).toList() + " have this label; use --slot");
+                                + found.stream()
+                                        .map(it -> Integer.toString(it.slot()))
+                                        .collect(Collectors.joining(", "))
+                                + " have this label; use --slot");
             }
             if (!all.complete() && (found.isEmpty() || slot == null)) {
                 throw new CliException(
@@ -87,7 +92,11 @@ final class DeletedTokenCommands {
             }
             if (found.isEmpty()) {
                 throw new CliException(
-                        ExitCode.FAILED, "there is no such deleted token; see 'craton-admin token deleted'");
+                        ExitCode.FAILED,
+                        (label == null
+                                        ? "slot " + slot + " has no deleted token"
+                                        : "no deleted token has the label " + Wording.quote(label))
+                                + "; see 'craton-admin token deleted'");
             }
             return run(client, found.getFirst());
         }
@@ -133,7 +142,8 @@ final class DeletedTokenCommands {
 
         @Override
         int run(AdminClient client, SlotView.Deleted token) throws CliException {
-            confirmation.require(() -> "The deleted token has " + token.contents() + ". This erases it permanently.");
+            confirmation.require(() -> "The deleted token " + Wording.quote(token.label()) + " has " + token.contents()
+                    + ". This erases it permanently.");
             var request = new TokenApi.BlankRequest(token.serial());
             return report(client.call(TokenApi.PURGE, request, token.slot()), TokenApi.TokenChanged::words);
         }

@@ -61,7 +61,7 @@ final class TokenPolicyCommand extends AdminCommand {
             names = "--keep-deleted",
             paramLabel = "DAYS",
             description =
-                    "For how many days you can bring back a deleted key, 0 to 90. Less than 7 needs approval by default.")
+                    "For how many days you can undelete a key, or the token: 0 to 90. Less than 7 needs approval by default.")
     private @Nullable Integer keepDeleted;
 
     static final class Exemptions implements Iterable<String> {

@@ -62,7 +62,7 @@ public final class KvMetadata {
         Map<String, ObjectNode> details = new HashMap<>();
         if (!excludesDeleted && !isRecursive && !isDetailed) {
             call.keys().forEachName(NameKind.SECRET, folder, names::add);
-            return Reply.keys(call.parameters(), names.sorted(), details);
+            return Reply.keys(call.parameters(), names.all(), details);
         }
         call.keys().secrets().list(folder, secret -> {
             if (excludesDeleted
@@ -82,7 +82,7 @@ public final class KvMetadata {
                 names.add(name);
             }
         });
-        return Reply.keys(call.parameters(), names.sorted(), details);
+        return Reply.keys(call.parameters(), names.all(), details);
     }
 
     private static Reply read(VaultCall call) {

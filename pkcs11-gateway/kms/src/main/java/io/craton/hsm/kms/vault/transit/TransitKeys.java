@@ -93,7 +93,7 @@ public final class TransitKeys {
                 names.add(name);
             }
         });
-        return Reply.keys(call.parameters(), names.sorted(), Map.of());
+        return Reply.keys(call.parameters(), names.all(), Map.of());
     }
 
     private static Reply create(VaultCall call) {

@@ -275,6 +275,14 @@ class KvTest {
     }
 
     @Test
+    void ordersNamesByTheirBytesAsVaultDoes() {
+        // An emoji and a fullwidth tilde, which UTF-16 orders the other way round.
+        List.of("%F0%9F%98%80", "%EF%BD%9E", "z").forEach(name -> put(name, "{}"));
+
+        assertThat(vault.list("secret/metadata/").data().get("keys")).isEqualTo(parse("['z','～','😀']"));
+    }
+
+    @Test
     void listsFoldersAndLeavesKeysAlone() {
         List.of("a", "a/b", "a/b", "a/c/d", "A/x", "xa/y").forEach(name -> put(name, "{}"));
         vault.post("transit/encrypt/key", "{'plaintext':''}").data();
