@@ -6,16 +6,25 @@ import io.craton.hsm.actors.edge.FakeConsensus;
 import io.craton.hsm.actors.journal.SealedRecords;
 import io.craton.hsm.actors.token.TokenResealing;
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.SealedMaterial;
+import io.craton.hsm.core.secret.WrappedSecret;
+import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.StoredObject;
+import io.craton.hsm.core.token.TokenDeletion;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.token.UnattendedState;
+import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageLedger;
+import io.craton.hsm.core.usage.UserAndTime;
 import io.craton.hsm.crypto.seal.ClusterKey;
 import io.craton.hsm.crypto.seal.ClusterKey.SealedKey;
 import io.craton.hsm.crypto.seal.Purpose;
@@ -138,6 +147,51 @@ class ResealerTest {
             assertThat(token.reseal(false)).isZero();
             assertThat(token.state.objects().values()).noneMatch(new Resealer(key)::isFormer);
         }
+    }
+
+    @Test
+    void aDeletedTokenGetsItsDataKeyResealedSoThatItCanComeBack() throws IOException {
+        try (ClusterKey key = ClusterKey.of(key(1));
+                ClusterKey onlyNew = ClusterKey.of(key(2))) {
+            byte[] context = SealContext.ofUnattendedKey(SLOT);
+            RequestId request = new RequestId(new ApplicationId(uid(1)), 1);
+            Token token = new Token(key, unattended(key.sealer(Purpose.LOGIN).seal(key(7), context)));
+            token.apply(new TokenEvent.TokenDeleted(new TokenDeletion(
+                    request, new UserAndTime(new KeyUser("anne", true), 1), 2, List.of(), List.of())));
+            replace(key);
+
+            assertThat(token.reseal(false)).isZero();
+
+            token.apply(new TokenEvent.TokenUndeleted(request));
+            Octets sealed = token.state.unattended().orElseThrow().dataKey();
+            assertThat(onlyNew.sealer(Purpose.LOGIN).open(sealed, context)).hasValue(key(7));
+        }
+    }
+
+    private static TokenState unattended(Octets dataKey) {
+        TokenState blank = TokenState.blank(SLOT);
+        PinRecord pin = PinRecord.fresh(new WrappedSecret(uid(1), 1, uid(2)));
+        var identity = new TokenState.Identity(
+                "web",
+                "01",
+                pin,
+                Optional.of(pin),
+                0,
+                TokenPolicy.DEFAULT,
+                Optional.of(new UnattendedState(dataKey, TreePMap.empty())),
+                Optional.empty());
+        return TokenState.withoutObjects(
+                SLOT,
+                Optional.of(identity),
+                blank.applications(),
+                Optional.empty(),
+                1,
+                0,
+                0,
+                Optional.empty(),
+                blank.encryptions(),
+                UsageLedger.EMPTY,
+                KeyLifecycles.EMPTY);
     }
 
     @Test
