@@ -58,6 +58,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
+import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ModeRefusal;
 import io.craton.hsm.core.secret.Secret;
@@ -233,6 +234,7 @@ class AuditedHsmTest {
                 Map.entry(Octets.class, Octets.EMPTY),
                 Map.entry(Attributes.class, Attributes.NONE),
                 Map.entry(Staging.class, Staging.NEVER),
+                Map.entry(NameKind.class, NameKind.KEY),
                 Map.entry(Optional.class, Optional.of(true)),
                 Map.entry(Mechanism.class, Mechanism.ECDSA),
                 Map.entry(Operation.class, Operation.SIGN),

@@ -115,7 +115,7 @@ final class DeletedTokenCommands {
 
         @Option(
                 names = "--as",
-                paramLabel = "LABEL",
+                paramLabel = "NAME",
                 description = "A new label, if another token has taken the former one.")
         private @Nullable String newLabel;
 
