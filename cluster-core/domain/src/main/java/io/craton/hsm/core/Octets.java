@@ -1,6 +1,7 @@
 package io.craton.hsm.core;
 
 import com.google.protobuf.ByteString;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -36,6 +37,10 @@ public final class Octets implements Comparable<Octets> {
 
     public static Octets of(ByteString source) {
         return source.isEmpty() ? EMPTY : new Octets(source.toByteArray());
+    }
+
+    public static Octets utf8(String text) {
+        return wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
     public static Octets ofHex(String hex) {

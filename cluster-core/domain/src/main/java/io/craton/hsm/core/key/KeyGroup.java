@@ -7,7 +7,6 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.SearchDigests;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -49,8 +48,7 @@ public record KeyGroup(List<Long> terms, boolean isBrief) {
 
     /** The secrets whose names begin with this text. */
     public static KeyGroup secretsIn(String prefix) {
-        return new KeyGroup(List.of(SearchDigests.ofPath(Octets.wrap(prefix.getBytes(StandardCharsets.UTF_8)))
-                .getLast()));
+        return new KeyGroup(List.of(SearchDigests.ofPath(Octets.utf8(prefix)).getLast()));
     }
 
     /** The keys and secrets that these grants may select. */

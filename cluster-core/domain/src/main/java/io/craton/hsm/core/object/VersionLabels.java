@@ -24,7 +24,7 @@ public final class VersionLabels {
 
     /** As {@link #labelOf(Octets, long)}, for text. */
     public static String labelOf(String name, long version) {
-        return text(labelOf(utf8(name), version));
+        return text(labelOf(Octets.utf8(name), version));
     }
 
     /** The label without the suffix of this version, if it has it. */
@@ -57,11 +57,7 @@ public final class VersionLabels {
 
     /** As {@link #stemOf(Octets)}, for text. */
     public static String stemOf(String label) {
-        return text(stemOf(utf8(label)));
-    }
-
-    private static Octets utf8(String text) {
-        return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
+        return text(stemOf(Octets.utf8(label)));
     }
 
     private static String text(Octets utf8) {
@@ -104,7 +100,7 @@ public final class VersionLabels {
 
     /** An object as grants see it after its key is renamed. One with a label of its own keeps that. */
     public static Attributes renamed(Attributes object, String former, String name) {
-        return nameOf(object).equals(utf8(former))
+        return nameOf(object).equals(Octets.utf8(former))
                 ? object.toBuilder().putText(AttributeType.LABEL, name).build()
                 : object;
     }

@@ -29,7 +29,6 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.UseTally;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -84,8 +83,8 @@ public final class KeyViews {
         Stream<ObjectHandle> named = switch (selector) {
             case KeySelector.WithHandle it -> Stream.of(it.handle());
             case KeySelector.WithId it -> keys.having(AttributeType.ID, it.id()).map(Part::handle);
-            case KeySelector.WithUid it -> currentOf(keys.withUid(utf8(it.uid())));
-            case KeySelector.WithPermanentName it -> permanentlyNamed(utf8(it.name()));
+            case KeySelector.WithUid it -> currentOf(keys.withUid(Octets.utf8(it.uid())));
+            case KeySelector.WithPermanentName it -> permanentlyNamed(Octets.utf8(it.name()));
             case KeySelector.Named it -> labelled(it);
         };
         List<ObjectHandle> oldest = named.limit(TokenKeys.MAX_MATCHES + 1).toList();
@@ -123,10 +122,6 @@ public final class KeyViews {
                 .filter(it -> keys.part(it).stream().allMatch(part -> Owner.isShared(part.attributes())))
                 .toList();
         return shared.isEmpty() ? namesakes : shared;
-    }
-
-    private static Octets utf8(String text) {
-        return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The exact spelling is not preferred, because another application could then put an item in front of the meant one. */

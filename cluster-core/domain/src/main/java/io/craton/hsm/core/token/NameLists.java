@@ -12,7 +12,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.SearchDigests;
-import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,7 +56,7 @@ final class NameLists {
     }
 
     private boolean readFolder() {
-        Octets name = utf8(folder);
+        Octets name = Octets.utf8(folder);
         List<Long> own = List.of(SearchDigests.ofPath(name).getLast());
         Optional<Long> children = SearchDigests.ofChildren(name);
         if (children.isEmpty()) {
@@ -112,7 +111,7 @@ final class NameLists {
                 add(name);
                 return true;
             }
-            if (!name.isEmpty() && !access.policy().maySelectBelow(keys.state().slot(), utf8(folder + name))) {
+            if (!name.isEmpty() && !access.policy().maySelectBelow(keys.state().slot(), Octets.utf8(folder + name))) {
                 return true;
             }
         }
@@ -169,9 +168,5 @@ final class NameLists {
     /** A rotation gives a number to all versions, which saves reading the ledger for most keys. */
     private boolean isCurrent(Part object) {
         return !object.attributes().has(AttributeType.VENDOR_KEY_VERSION) || !keys.isOfOtherVersion(object.handle());
-    }
-
-    private static Octets utf8(String text) {
-        return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -74,11 +74,11 @@ final class ScheduleDecisions {
         if (every.isEmpty() || !(change instanceof Decision.Accepted<TokenEvent>(var events, Result result))) {
             return change;
         }
-        TokenState changed = state;
+        TokenKeys changed = keys;
         for (TokenEvent event : events) {
-            changed = TokenMachine.evolve(changed, event);
+            changed = changed.after(event);
         }
-        KeyAccess after = new KeyAccess(new TokenKeys(changed, keys.reader()), access.by());
+        KeyAccess after = new KeyAccess(changed, access.by());
         Decision<TokenEvent> scheduled = new ScheduleDecisions(after, clock).period(key, every.get());
         return scheduled instanceof Decision.Accepted<TokenEvent>(var more, Result _)
                 ? new Decision.Accepted<>(

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.kms.Json;
 import io.craton.hsm.kms.KmsResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -58,8 +57,8 @@ public record Reply(int status, Form form, @Nullable ObjectNode content) {
         int limit = request.number("limit", 0);
         // Vault orders names by their bytes.
         TreeMap<Octets, String> sorted = new TreeMap<>();
-        names.forEach(name -> sorted.put(utf8(name), name));
-        List<String> page = sorted.tailMap(utf8(request.text("after").orElse("")), false).values().stream()
+        names.forEach(name -> sorted.put(Octets.utf8(name), name));
+        List<String> page = sorted.tailMap(Octets.utf8(request.text("after").orElse("")), false).values().stream()
                 .limit(limit > 0 ? limit : names.size())
                 .toList();
         ObjectNode data = object();
@@ -120,9 +119,5 @@ public record Reply(int status, Form form, @Nullable ObjectNode content) {
     @Override
     public String toString() {
         return "a reply with the status " + status;
-    }
-
-    private static Octets utf8(String text) {
-        return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 }

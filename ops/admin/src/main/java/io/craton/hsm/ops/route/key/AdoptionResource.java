@@ -94,7 +94,7 @@ final class AdoptionResource {
     }
 
     private KeyRoutes.Plan<DeviceApi.Adopted> adopt(KeyCall<DeviceApi.AdoptRequest> call) {
-        Octets label = utf8(Objects.requireNonNullElse(call.request().label(), ""));
+        Octets label = Octets.utf8(Objects.requireNonNullElse(call.request().label(), ""));
         Octets id = KeyResource.id(Objects.requireNonNullElse(call.request().id(), ""));
         if (label.isEmpty() && id.isEmpty()) {
             throw Refusal.malformed("Select the key by its label, its ID, or both.");
@@ -120,9 +120,5 @@ final class AdoptionResource {
                     "Adopted" + words + "token " + Wording.quote(call.keys().tokenLabel())
                             + ". The key in the device is unchanged.");
         });
-    }
-
-    private static Octets utf8(String text) {
-        return Octets.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 }
