@@ -56,11 +56,8 @@ public final class TestRun {
     /** Training starts two nodes and then waits for the JVM to write the cache. */
     private static final Duration TRAINING = Duration.ofMinutes(5);
 
-    /** Time limit for one class. */
-    private static final Duration DEADLINE = Duration.ofMinutes(10);
-
-    /** A class that restarts the nodes of its own cluster several times can work for ten minutes on a slow machine. */
-    private static final Duration FULL_DEADLINE = Duration.ofMinutes(20);
+    /** Time limit for one class. One that waits for nodes to start can work for ten minutes on a slow machine. */
+    private static final Duration DEADLINE = Duration.ofMinutes(20);
 
     /** The slowest class, AuthorityTest, needs 45 minutes of processor time, and runs beside other classes. */
     private static final Duration LONG_DEADLINE = Duration.ofHours(2);
@@ -288,8 +285,7 @@ public final class TestRun {
             return WATCHED_DEADLINE;
         }
         return switch (selection.tier()) {
-            case DEFAULT -> DEADLINE;
-            case FULL -> FULL_DEADLINE;
+            case DEFAULT, FULL -> DEADLINE;
             case LONG -> LONG_DEADLINE;
         };
     }

@@ -80,7 +80,7 @@ enum Deviation {
     LOGIN_INVALIDATES_NOTHING(Workload.SEARCHES, 9),
 
     /** A suspension is acknowledged at once if the key is already suspended, although that may not be settled. */
-    SUSPENDED_KEY_ANSWERED_AT_ONCE(Workload.LIFECYCLE, 77),
+    SUSPENDED_KEY_ANSWERED_AT_ONCE(Workload.LIFECYCLE, 162),
     /** A rotation replaces whichever version is current, and not the one that the request names. */
     ANY_CURRENT_VERSION_ROTATED(Workload.LIFECYCLE, 1),
     /** A node goes on using a block of uses that it got before the limit was lowered. */

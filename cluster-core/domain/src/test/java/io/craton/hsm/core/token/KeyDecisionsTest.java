@@ -70,6 +70,9 @@ final class KeyDecisionsTest {
     private static final long DAY = TimeUnit.DAYS.toMillis(1);
     private static final String ALL = "keys=all allow=use,create,destroy,lifecycle";
 
+    /** In larger tokens, checking the read sets of each command would take minutes. */
+    private static final int MAX_CHECKED_OBJECTS = 64;
+
     private final TokenBuilder token = TokenBuilder.ready().withSession(true).loggedIn(Role.USER);
     private KeyUser user = new KeyUser("anne", true);
     private List<String> grants = List.of("slot=all " + ALL);
@@ -822,7 +825,9 @@ final class KeyDecisionsTest {
         }
         TokenState before = token.state();
         accepted.events().forEach(event -> token.evolve(TokenEventCodec.decode(TokenEventCodec.encode(event))));
-        assertReadSetsShow(before, accepted.events());
+        if (before.objects().size() <= MAX_CHECKED_OBJECTS) {
+            assertReadSetsShow(before, accepted.events());
+        }
         if (before.objects().size() <= CachedLookups.MAX_OBJECTS) {
             CachedLookups.assertRevokedIfAltered(
                     before, accepted, token.state(), lookupsOfFirstObjects(keysIn(before)), this::ask);

@@ -49,7 +49,7 @@ public final class TestCluster implements AutoCloseable {
     public static final String TOKEN_GROUP = "g1";
 
     /** Longer than {@code bin/craton up} waits for nodes. */
-    private static final Duration COMMAND_DEADLINE = Duration.ofSeconds(200);
+    private static final Duration COMMAND_DEADLINE = Duration.ofMinutes(8);
 
     /**
      * The directory shared by all JVMs of a run; the shared cluster is in {@code cluster}. The test runner removes

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** OpenAPI Generator makes a client from the committed document, and a program uses it without the command line. */
 @Tag("cluster")
+@Tag("full")
 @Timeout(300)
 class GeneratedClientIT {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
