@@ -14,6 +14,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyReport;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
@@ -38,6 +39,15 @@ final class KeyAuditDetails {
     private static final String ADD_VERSION = "AddKeyVersion";
 
     private KeyAuditDetails() {}
+
+    static List<Detail> of(KeySettings.Change change) {
+        List<Detail> own = switch (change) {
+            case KeySettings.OfSecrets it -> EditDetail.of(it.edits());
+            case KeySettings.OfUpsert it -> List.of(detail("disable_upsert", it.isForbidden()));
+        };
+        return Stream.concat(Stream.of(detail("setting", change.name().text())), own.stream())
+                .toList();
+    }
 
     /** What the request asks for, as far as that is known before the leader has answered. */
     static AuditAction of(KeyRequest.Changing request, String action, RecordNames names) {
@@ -165,7 +175,7 @@ final class KeyAuditDetails {
         SlotId slot = request.scope().slot();
         return switch (change) {
             case KeyChange.Single it -> Stream.of(about(of(it), request, report, names));
-            case KeyChange.RequireAbsent _ -> Stream.empty();
+            case KeyChange.RequireAbsent _, KeyChange.RequireUpsert _ -> Stream.empty();
             case KeyChange.OfOlderVersions it ->
                 it.steps()
                         .map(step -> about(of(step), slot, request.target(), names)
@@ -295,6 +305,7 @@ final class KeyAuditDetails {
                                 .toList());
             case KeyChange.Erase _ -> AuditAction.of("PurgeKey");
             case KeyChange.MarkFetched _ -> AuditAction.of("MarkFetched");
+            case KeyChange.RemoveValue _ -> AuditAction.of("DestroyKey", detail("only_value", true));
             case KeyChange.DestroyObject _ -> AuditAction.of(DESTROY_OBJECT);
             case KeyChange.DestroyIfDue _, KeyChange.Purge _ ->
                 AuditAction.of("DestroyKey", detail("all_versions", true));

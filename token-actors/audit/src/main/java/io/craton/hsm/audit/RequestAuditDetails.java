@@ -99,6 +99,7 @@ final class RequestAuditDetails {
             case HsmRequest.GenerateKey r -> generation(r.mechanism(), r.template());
             case HsmRequest.DerivePasswordKey r -> generation(Mechanism.PKCS5_PBKD2, r.template());
             case HsmRequest.GenerateKeyPair r -> generation(r.mechanism(), r.privateTemplate());
+            case KeyRequest.Configure r -> KeyAuditDetails.of(r.change());
             case KeyRequest.Adopt r -> names.original(r.label(), r.id());
             case KeyRequest.StatefulSigning r ->
                 r.change().stream().map(it -> detail("enabled", it)).toList();

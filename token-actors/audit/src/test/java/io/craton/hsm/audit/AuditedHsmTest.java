@@ -45,6 +45,7 @@ import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.ObjectQuery;
 import io.craton.hsm.core.key.SecretChange;
@@ -117,6 +118,7 @@ class AuditedHsmTest {
             KeyRequest.ReadLimits.class,
             KeyRequest.ListDeleted.class,
             KeyRequest.ListNames.class,
+            KeyRequest.ReadSettings.class,
             KeyRequest.ListDue.class);
 
     private static final ApplicationId APPLICATION = new ApplicationId(Octets.wrap(new byte[ApplicationId.BYTES]));
@@ -229,6 +231,7 @@ class AuditedHsmTest {
                 Map.entry(KeySelector.class, KeySelector.name("web")),
                 Map.entry(KeyChange.class, new KeyChange.Destroy(true)),
                 Map.entry(KeyTarget.class, KeyTarget.of(object)),
+                Map.entry(KeySettings.Change.class, new KeySettings.OfUpsert(true)),
                 Map.entry(SecretChange.class, new SecretChange.Destroy(List.of(1))),
                 Map.entry(ObjectQuery.class, new ObjectQuery(Attributes.NONE, "", KEY, 1)),
                 Map.entry(Octets.class, Octets.EMPTY),

@@ -10,7 +10,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.stateful.StatefulScheme;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
@@ -39,8 +38,11 @@ public record KeyDescription(Key.Version version) {
 
     /** {@code key-pair}, or the class of the main object. */
     public String kind() {
-        if (Placeholder.standsForKey(attributes())) {
-            return Placeholder.ALIAS.marks(attributes()) ? "alias" : "pending-import";
+        if (version.main().aliasOf().isPresent()) {
+            return "alias";
+        }
+        if (version.main().isKey() && !version.hasValue()) {
+            return "pending-import";
         }
         return main().is(ObjectClass.PRIVATE_KEY)
                         && version.first(ObjectClass.PUBLIC_KEY).isPresent()

@@ -33,7 +33,6 @@ import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.core.time.ClusterTime;
@@ -229,10 +228,7 @@ public final class KeyService {
 
     /** An alias works only as far as its key does. Empty for anything else, and if the caller does not see that key. */
     private Optional<Availability> ofTarget(Key.Version alias) {
-        return Placeholder.ALIAS
-                .subject(alias.main().attributes())
-                .flatMap(access::targetOfAlias)
-                .map(availabilityRules()::of);
+        return alias.main().aliasOf().flatMap(access::targetOfAlias).map(availabilityRules()::of);
     }
 
     private AvailabilityRules availabilityRules() {

@@ -11,10 +11,8 @@ import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.key.Availability;
-import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyPurpose;
@@ -31,7 +29,6 @@ import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.use.KeyOperations;
 import java.time.Duration;
@@ -286,11 +283,7 @@ final class AvailabilityTest {
     @Test
     void anAliasHasTheAnswerOfItsKey() {
         Key key = token.generate("aliased", "aes", KeyPurpose.ENCRYPT);
-        Key alias = keys().secrets()
-                .createPlaceholder(
-                        "alias-of-aliased",
-                        Placeholder.ALIAS.attributes(""),
-                        KeyCreation.DEFAULT.basedOn(CreationBasis.Relation.ALIAS, KeyTarget.of(key)));
+        Key alias = keys().namedKeys().alias("alias-of-aliased", KeyTarget.of(key));
         assertThat(keys().availability(alias).inWords()).isEqualTo("enabled");
 
         keys().states().set(key, KeyState.DEACTIVATED, "test");

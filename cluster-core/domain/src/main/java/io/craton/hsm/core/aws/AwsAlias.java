@@ -5,10 +5,9 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.Precondition;
-import io.craton.hsm.core.object.Placeholder;
 import java.util.Optional;
 
-/** Requires the {@link Placeholder#ALIAS} with this name, and not a key that has it. */
+/** Requires the alias with this name, and not a key that has it. */
 public record AwsAlias(String name) implements Precondition {
     public KeyTarget target() {
         return KeyTarget.of(new KeySelector.WithPermanentName(name), this);
@@ -19,9 +18,7 @@ public record AwsAlias(String name) implements Precondition {
         if (!AwsKeyInfo.isNamed(key, name)) {
             return Optional.of(AwsRefusal.NO_SUCH_ALIAS);
         }
-        return Placeholder.ALIAS.marks(key.main().attributes())
-                ? Optional.empty()
-                : Optional.of(AwsRefusal.NOT_AN_ALIAS);
+        return key.main().aliasOf().isPresent() ? Optional.empty() : Optional.of(AwsRefusal.NOT_AN_ALIAS);
     }
 
     @Override

@@ -22,8 +22,7 @@ public enum AwsRefusal implements Reason.WithFault {
     EXTERNAL,
     NOT_EXTERNAL,
     OVERTAKEN,
-    SCHEDULED,
-    ROTATED;
+    SCHEDULED;
 
     @Override
     public Fault fault() {

@@ -21,8 +21,7 @@ public enum AwsRequirement implements Precondition {
     NOT_IMPORT_ONLY(AwsRefusal.IMPORT_ONLY),
     EXTERNAL(AwsRefusal.NOT_EXTERNAL),
     NOT_EXTERNAL(AwsRefusal.EXTERNAL),
-    NOT_SCHEDULED(AwsRefusal.SCHEDULED),
-    NOT_ROTATED(AwsRefusal.ROTATED);
+    NOT_SCHEDULED(AwsRefusal.SCHEDULED);
 
     private final AwsRefusal otherwise;
 
@@ -42,7 +41,7 @@ public enum AwsRequirement implements Precondition {
                 !key.isSoftDeleted()
                         || key.deletion().filter(ScheduledDeletion::isHeld).isPresent();
             case DELETED -> key.isSoftDeleted();
-            case WITH_MATERIAL -> key.main().isKey();
+            case WITH_MATERIAL -> key.current().hasValue();
             case NOT_DISABLED -> key.state() != KeyState.DISABLED;
             case NOT_DISABLED_ELSEWHERE -> key.state() != KeyState.DISABLED || key.isDisabled();
             case SYMMETRIC ->
@@ -53,7 +52,6 @@ public enum AwsRequirement implements Precondition {
             case EXTERNAL -> PendingImport.isOriginOf(key);
             case NOT_EXTERNAL -> !PendingImport.isOriginOf(key);
             case NOT_SCHEDULED -> key.schedule().isEmpty();
-            case NOT_ROTATED -> !PendingImport.isRotated(key);
         };
     }
 

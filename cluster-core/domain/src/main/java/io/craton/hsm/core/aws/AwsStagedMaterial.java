@@ -5,7 +5,7 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.Precondition;
 import java.util.Optional;
 
-/** Requires that this later version still waits for its rotation. Any other could not be imported again. */
+/** Requires that this later version still waits for its rotation. */
 public record AwsStagedMaterial(int version) implements Precondition {
     @Override
     public Optional<Reason.WithFault> refusal(Key key) {
@@ -13,6 +13,6 @@ public record AwsStagedMaterial(int version) implements Precondition {
                         .filter(it -> it.number() == version)
                         .isPresent()
                 ? Optional.empty()
-                : Optional.of(AwsRefusal.ROTATED);
+                : Optional.of(AwsRefusal.OVERTAKEN);
     }
 }

@@ -11,7 +11,6 @@ import io.craton.hsm.core.key.VersionDetails;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +52,7 @@ public record VersionUpdate(
     public Outcome<KeyChange> choose(Key key, long nowMillis) {
         Key.Version version = key.selectedVersion();
         if (version.main().is(ObjectClass.DATA)
-                && (Placeholder.standsForValue(version.main().attributes())
-                        || version.constraints().isDeletedAt(nowMillis))) {
+                && (!version.hasValue() || version.constraints().isDeletedAt(nowMillis))) {
             return Outcome.refused(KeyRefusal.NO_SUCH_KEY);
         }
         VersionDetails present = new VersionDetails(version);

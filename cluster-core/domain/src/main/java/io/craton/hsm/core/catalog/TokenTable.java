@@ -41,7 +41,8 @@ public enum TokenTable {
     DELETED_PARTS,
     DELETED_QUEUES,
     DELETED_QUEUE_SIZES,
-    SUBFOLDERS;
+    SUBFOLDERS,
+    EXPIRIES;
 
     /** This table, empty. */
     public <K, V> Table<K, V> keyedBy(Function<K, byte[]> write, Function<byte[], K> read) {

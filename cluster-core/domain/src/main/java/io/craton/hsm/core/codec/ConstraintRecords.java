@@ -2,9 +2,11 @@ package io.craton.hsm.core.codec;
 
 import io.craton.hsm.core.codec.proto.ConstraintsChangedProto;
 import io.craton.hsm.core.codec.proto.ConstraintsProto;
+import io.craton.hsm.core.codec.proto.KeySettingsProto;
 import io.craton.hsm.core.codec.proto.ObjectConstraintsProto;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
@@ -13,7 +15,7 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.token.TokenEvent;
 import java.util.function.LongConsumer;
 
-/** The persisted form of {@link Constraints} and of their changes. */
+/** The persisted form of {@link Constraints}, of their changes, and of {@link KeySettings}. */
 final class ConstraintRecords {
     private ConstraintRecords() {}
 
@@ -65,6 +67,24 @@ final class ConstraintRecords {
         writeTime(version.processStartMillis(), proto::setProcessStartMillis);
         writeTime(version.deletionMillis(), proto::setDeletionMillis);
         return proto.build();
+    }
+
+    static KeySettingsProto write(KeySettings it) {
+        return KeySettingsProto.newBuilder()
+                .setKeptVersions(it.keptVersions())
+                .setNeedsCheckAndSet(it.needsCheckAndSet())
+                .setVersionLifetimeMillis(it.versionLifetimeMillis())
+                .setForbidsUpsert(it.forbidsUpsert())
+                .build();
+    }
+
+    static KeySettings read(KeySettingsProto proto) {
+        Check.known(proto);
+        return new KeySettings(
+                (int) Check.within(0, KeyEdit.KeptVersions.MAX, proto.getKeptVersions(), "kept versions"),
+                proto.getNeedsCheckAndSet(),
+                Check.within(0, KeyConstraints.MAX_LIFETIME_MILLIS, proto.getVersionLifetimeMillis(), "lifetime"),
+                proto.getForbidsUpsert());
     }
 
     private static int bit(Operation operation) {

@@ -2,6 +2,7 @@ package io.craton.hsm.core.codec;
 
 import io.craton.hsm.core.codec.proto.AttributesChangedProto;
 import io.craton.hsm.core.codec.proto.DeletionProto;
+import io.craton.hsm.core.codec.proto.KeyContentProto;
 import io.craton.hsm.core.codec.proto.KeyRotatedProto;
 import io.craton.hsm.core.codec.proto.KeyStageProto;
 import io.craton.hsm.core.codec.proto.KeyVersionProto;
@@ -130,6 +131,12 @@ final class RotationRecords {
                             case CURRENT -> KeyStageProto.KEY_STAGE_CURRENT;
                             case PREVIOUS -> KeyStageProto.KEY_STAGE_PREVIOUS;
                         })
+                .setContent(
+                        switch (version.content()) {
+                            case VALUE -> KeyContentProto.KEY_CONTENT_VALUE;
+                            case AWAITED -> KeyContentProto.KEY_CONTENT_AWAITED;
+                            case REMOVED -> KeyContentProto.KEY_CONTENT_REMOVED;
+                        })
                 .setSinceMillis(version.sinceMillis())
                 .setLastNumber(version.lastNumber() > version.number() ? version.lastNumber() : 0);
         version.schedule().ifPresent(it -> {
@@ -161,6 +168,12 @@ final class RotationRecords {
                     case KEY_STAGE_PREVIOUS -> Key.Stage.PREVIOUS;
                     case KEY_STAGE_UNSPECIFIED, UNRECOGNIZED ->
                         throw new CorruptRecordException("unknown stage of a key");
+                },
+                switch (proto.getContent()) {
+                    case KEY_CONTENT_VALUE -> Key.Content.VALUE;
+                    case KEY_CONTENT_AWAITED -> Key.Content.AWAITED;
+                    case KEY_CONTENT_REMOVED -> Key.Content.REMOVED;
+                    case UNRECOGNIZED -> throw new CorruptRecordException("unknown content of a version");
                 },
                 time(proto.getSinceMillis()),
                 proto.hasSchedule() ? Optional.of(read(proto.getSchedule())) : Optional.empty(),

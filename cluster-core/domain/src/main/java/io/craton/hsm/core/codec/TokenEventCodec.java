@@ -122,6 +122,7 @@ public final class TokenEventCodec {
                 proto.setObjectFetched(it.object().value());
             case TokenEvent.ObjectsDeleted it -> proto.setObjectsDeleted(DeletionRecords.write(it.deletion()));
             case TokenEvent.ObjectsUndeleted it -> proto.setObjectsUndeleted(DeletionRecords.write(it));
+            case TokenEvent.SettingsChanged it -> proto.setSettingsChanged(ConstraintRecords.write(it.settings()));
             case TokenEvent.DeletionsErased it -> proto.setDeletionsErased(DeletionRecords.write(it));
             case TokenEvent.CopyLinked it -> proto.setCopyLinked(DuplicateRecords.write(it));
             case TokenEvent.OriginalReplaced it ->
@@ -268,6 +269,7 @@ public final class TokenEventCodec {
             case OBJECT_FETCHED -> UsageRecords.readFetched(proto.getObjectFetched());
             case OBJECTS_DELETED -> new TokenEvent.ObjectsDeleted(DeletionRecords.read(proto.getObjectsDeleted()));
             case OBJECTS_UNDELETED -> DeletionRecords.read(proto.getObjectsUndeleted());
+            case SETTINGS_CHANGED -> new TokenEvent.SettingsChanged(ConstraintRecords.read(proto.getSettingsChanged()));
             case DELETIONS_ERASED -> DeletionRecords.read(proto.getDeletionsErased());
             case COPY_LINKED -> DuplicateRecords.read(proto.getCopyLinked());
             case ORIGINAL_REPLACED ->

@@ -218,7 +218,8 @@ public final class TokenRecords {
                                     KeyStateRecords::write,
                                     KeyStateRecords::read),
                             set(states.destroyed()),
-                            index(states.byTime())),
+                            index(states.byTime()),
+                            index(states.expiries())),
                     new LimitLedger(
                             table(limits.keys(), LimitedKeyProto.parser(), LimitRecords::write, LimitRecords::read),
                             index(limits.warned()),
@@ -241,6 +242,7 @@ public final class TokenRecords {
                             devices.pending()),
                     requests(it.requests()),
                     deleted(it.deleted()),
+                    it.settings(),
                     it.conversion());
         }
 

@@ -17,6 +17,7 @@ import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.ConversionProgress;
 import io.craton.hsm.core.key.DeletedKeys;
 import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.VersionLedger;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.token.ApplicationState;
@@ -86,6 +87,9 @@ public final class TokenStateCodec {
         if (!state.lifecycles().conversion().equals(ConversionProgress.NOT_BEGUN)) {
             proto.setConversion(ConversionRecords.write(
                     new TokenEvent.Converted(state.lifecycles().conversion(), List.of())));
+        }
+        if (!state.lifecycles().settings().equals(KeySettings.DEFAULT)) {
+            proto.setKeySettings(ConstraintRecords.write(state.lifecycles().settings()));
         }
         proto.setOldestRequestMillis(state.lifecycles().requests().oldestMillis());
         proto.setEncryptionsFloor(state.encryptions().floor());
@@ -187,6 +191,7 @@ public final class TokenStateCodec {
                         DeviceRecords.read(proto, stored),
                         RequestRecords.read(proto),
                         DeletedKeys.NONE,
+                        ConstraintRecords.read(proto.getKeySettings()),
                         ConversionRecords.read(proto.getConversion()).progress())
                 .withVersions(versions.versions().values());
     }

@@ -16,6 +16,7 @@ import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.NamePage;
@@ -277,6 +278,12 @@ public sealed interface KeyRequest<R> extends HsmRequest.AboutKeys<R> {
             return KeyScope.of(slot);
         }
     }
+
+    /** The settings of the token that apply to the caller. */
+    record ReadSettings(KeyScope scope) implements KeyRequest<KeySettings> {}
+
+    /** Changes a setting of the token. The result has no key. */
+    record Configure(KeyScope scope, KeySettings.Change change) implements KeyRequest<KeyChangeResult> {}
 
     record ListDue(SlotId slot, HandleIndex.Entry after) implements KeyRequest<DueKeys> {
         @Override

@@ -158,11 +158,13 @@ public record RequestDescription(
                     KeyRequest.LookUp _,
                     KeyRequest.ReadState _,
                     KeyRequest.ReadLimits _,
+                    KeyRequest.ReadSettings _,
                     KeyRequest.ListDue _ -> within("ReadKeys", scope, Need.UNLIMITED, Recording.QUERY);
             case KeyRequest.StatefulSigning r ->
                 r.change().isPresent()
                         ? within("SetStatefulSigning", scope, Need.UNLIMITED, Recording.CHANGE)
                         : within("ReadKeys", scope, Need.UNLIMITED, Recording.QUERY);
+            case KeyRequest.Configure _ -> keyChange("ChangeSetting", scope);
             case KeyRequest.Unwrap r -> withKey("UnwrapKey", r, Need.OPERATION, Recording.CHANGE, Operation.UNWRAP);
             case KeyRequest.Adopt _ ->
                 within("AdoptKey", scope, Need.UNLIMITED, Recording.CHANGE).serving();

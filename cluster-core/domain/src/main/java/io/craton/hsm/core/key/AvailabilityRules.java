@@ -13,7 +13,6 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.rules.ModeRefusal;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import java.util.Collections;
@@ -82,7 +81,7 @@ public record AvailabilityRules(
 
     public Availability of(Key.Version version) {
         Stops main = ofMainPart(version);
-        if (!version.main().isKey() || isOnlyRead(version)) {
+        if (!version.main().isKey() || !version.hasValue() || isOnlyRead(version)) {
             return withoutUsages(version, main);
         }
         Set<Obstacle> obstacles = EnumSet.noneOf(Obstacle.class);
@@ -130,10 +129,8 @@ public record AvailabilityRules(
         Attributes object = version.main().attributes();
         boolean isStopped = stops.operations.containsAll(ALL);
         if (version.main().is(ObjectClass.DATA) || version.main().isKey()) {
-            stops.addIf(
-                    object.has(AttributeType.VENDOR_PLACEHOLDER) && !Placeholder.ALIAS.marks(object),
-                    Obstacle.NO_VALUE,
-                    ALL);
+            stops.addIf(!version.hasValue(), Obstacle.NO_VALUE, ALL);
+            stops.obstacles.removeIf(it -> it == Obstacle.SOFT_DELETED && !version.hasValue());
             stops.addIf(ObjectRules.isWithheldData(object), Obstacle.UNEXTRACTABLE, ALL);
             isStopped = !version.holds().isEmpty()
                     || !version.status().validity().revealsValueAt(nowMillis)

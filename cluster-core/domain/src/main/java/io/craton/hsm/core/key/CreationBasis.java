@@ -1,22 +1,15 @@
 package io.craton.hsm.core.key;
 
-import io.craton.hsm.core.object.Placeholder;
-import java.util.stream.Stream;
+import io.craton.hsm.core.object.Attributes;
 
-/** An existing key from which the token's leader completes a new object, in the decision that stores it. */
-public record CreationBasis(Relation relation, KeyTarget key) {
-    /** What the new object is to that key. */
-    public enum Relation {
-        /** Its {@link Placeholder#ALIAS}. */
-        ALIAS,
-        /** Its value: the new key takes the identity and the texts of a {@link Placeholder#IMPORT}, which is destroyed. */
-        IMPORT,
-        /** The reverse: the new placeholder takes them from the key, which is destroyed. */
-        WITHDRAWAL
-    }
+/** What the token's leader makes of the objects of a creation, if they are no key of their own. */
+public sealed interface CreationBasis {
+    /** The one object, which has only a name, becomes an alias of this key. */
+    record AliasOf(KeyTarget key) implements CreationBasis {}
 
-    /** The changes that it may make to the existing key. */
-    public Stream<KeyChange> changes() {
-        return relation == Relation.ALIAS ? Stream.empty() : Stream.of(new KeyChange.Destroy(true));
-    }
+    /** The one object, which has only a name and texts, becomes a key with these attributes that waits for its value. */
+    record Announced(Attributes key) implements CreationBasis {}
+
+    /** The new key becomes the value of this version, which has none. */
+    record ValueOf(KeyTarget version) implements CreationBasis {}
 }

@@ -64,6 +64,15 @@ public record Key(
         }
     }
 
+    /** Whether a version has its value. One without is no PKCS#11 object, but keeps its name, texts and restrictions. */
+    public enum Content {
+        VALUE,
+        /** A key waits for its import, or a secret has only settings. */
+        AWAITED,
+        /** An imported value was deleted or has expired, or the current version of a secret was destroyed. */
+        REMOVED
+    }
+
     /**
      * One token object.
      *
@@ -88,6 +97,13 @@ public record Key(
         /** Whether it is a private, public or secret key. */
         public boolean isKey() {
             return attributes.objectClass().filter(ObjectClass::isKey).isPresent();
+        }
+
+        /** The {@link Key#uid} of the key that it names, if it is an alias. */
+        public Optional<String> aliasOf() {
+            return attributes
+                    .bytes(AttributeType.VENDOR_ALIAS_OF)
+                    .map(_ -> attributes.text(AttributeType.VENDOR_ALIAS_OF));
         }
 
         /** Empty if it does not have the attribute. */
@@ -147,6 +163,7 @@ public record Key(
     public record Version(
             int number,
             Stage stage,
+            Content content,
             long sinceMillis,
             List<Part> parts,
             KeyState state,
@@ -161,6 +178,10 @@ public record Key(
 
         public ObjectHandle handle() {
             return main().handle();
+        }
+
+        public boolean hasValue() {
+            return content == Content.VALUE;
         }
 
         public List<ObjectHandle> handles() {
@@ -242,7 +263,17 @@ public record Key(
 
         public Version with(List<Part> changed) {
             return new Version(
-                    number, stage, sinceMillis, changed, state, status, totals, hasCopies, isInBackup, dependencies);
+                    number,
+                    stage,
+                    content,
+                    sinceMillis,
+                    changed,
+                    state,
+                    status,
+                    totals,
+                    hasCopies,
+                    isInBackup,
+                    dependencies);
         }
     }
 
@@ -265,6 +296,11 @@ public record Key(
     /** The current version, or the newest one if the caller's grants hide that. */
     public Version current() {
         return inStage(Stage.CURRENT).orElseGet(versions::getLast);
+    }
+
+    /** Whether it is an alias, or a key that waits for its value. Applications find those only through the AWS API. */
+    public boolean isVacant() {
+        return main().aliasOf().isPresent() || (main().isKey() && !current().hasValue());
     }
 
     /** The version that has the {@link #selected} part. */

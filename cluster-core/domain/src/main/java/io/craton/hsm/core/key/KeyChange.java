@@ -21,6 +21,7 @@ public sealed interface KeyChange {
     default boolean destroys() {
         return steps().anyMatch(it -> it instanceof Destroy
                 || it instanceof DestroyObject
+                || it instanceof RemoveValue
                 || it instanceof Purge
                 || it instanceof Erase
                 || it instanceof DestroyIfDue);
@@ -33,7 +34,7 @@ public sealed interface KeyChange {
             case OfVersions it -> it.change().steps();
             case OfOther it -> it.change().steps();
             case OfOlderVersions it -> it.change().steps();
-            case RequireAbsent _ -> Stream.empty();
+            case RequireAbsent _, RequireUpsert _ -> Stream.empty();
             case Promote _ -> Stream.of(new CompleteRotation(RotationSchedule.MAX_MILLIS, false));
             case Either it -> Stream.concat(it.ifMet().steps(), it.otherwise().steps());
             case RequireUnused _ -> Stream.empty();
@@ -57,7 +58,7 @@ public sealed interface KeyChange {
         }
     }
 
-    /** Changes each of these versions, oldest first, or none. Numbers without a value are skipped. */
+    /** Changes each of these versions, oldest first, or none. Unknown numbers and destroyed secrets are skipped. */
     record OfVersions(List<Integer> numbers, KeyChange change) implements KeyChange {
         /** Stands for the number of the current version. */
         public static final int CURRENT = 0;
@@ -77,6 +78,9 @@ public sealed interface KeyChange {
 
     /** Changes nothing, and is refused as OTHER_EXISTS if the requester finds this key. */
     record RequireAbsent(KeyTarget other) implements KeyChange {}
+
+    /** Changes nothing, and is refused as OTHER_EXISTS if the {@link KeySettings} forbid upserts to the requester. */
+    record RequireUpsert() implements KeyChange {}
 
     /** Makes the change that the rule chooses, or is refused with its reason. */
     record ByRule(ChangeRule rule) implements KeyChange {}
@@ -275,6 +279,9 @@ public sealed interface KeyChange {
     record Undelete(Optional<String> name) implements OfDeleted {}
 
     record Erase() implements OfDeleted {}
+
+    /** Erases the imported value of the named version, and its copies. All else waits for the same value. Idempotent. */
+    record RemoveValue() implements Single {}
 
     /** Destroys exactly the named object, under the rules of C_DestroyObject. */
     record DestroyObject() implements Single {}

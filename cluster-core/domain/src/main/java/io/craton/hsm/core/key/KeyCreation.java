@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param edits the constraints that it has from the start; its texts are among the attributes of its main part
  * @param ignoresCase whether the label is also taken if another key has it with other capital letters
  * @param then changes of the new key that are made together with its creation, with the rights that they need
- * @param basis for a placeholder, and for the key that replaces one
+ * @param basis for an alias, and for the steps of an import
  * @param hasHistory whether each further private or secret key among the objects begins a further version. The result
  *     lists only the objects of the first.
  * @param before conditions and changes of other objects, which come first in the same command
@@ -71,17 +71,9 @@ public record KeyCreation(
         return new KeyCreation(firstVersion, edits, ignoresCase, chosen, basis, hasHistory, before, uid, companions);
     }
 
-    public KeyCreation basedOn(CreationBasis.Relation relation, KeyTarget key) {
+    public KeyCreation basedOn(CreationBasis chosen) {
         return new KeyCreation(
-                firstVersion,
-                edits,
-                ignoresCase,
-                then,
-                Optional.of(new CreationBasis(relation, key)),
-                hasHistory,
-                before,
-                uid,
-                companions);
+                firstVersion, edits, ignoresCase, then, Optional.of(chosen), hasHistory, before, uid, companions);
     }
 
     public KeyCreation withHistory() {
@@ -104,7 +96,6 @@ public record KeyCreation(
 
     /** All that it may change besides storing the objects. */
     public Stream<KeyChange> changes() {
-        return Stream.concat(
-                Stream.concat(before.stream(), basis.stream().flatMap(CreationBasis::changes)), then.stream());
+        return Stream.concat(before.stream(), then.stream());
     }
 }

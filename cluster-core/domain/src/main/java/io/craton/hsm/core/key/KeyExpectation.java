@@ -1,13 +1,10 @@
 package io.craton.hsm.core.key;
 
 import io.craton.hsm.core.fault.Reason;
-import io.craton.hsm.core.object.Placeholder;
 import java.util.Optional;
 
 /** What a caller of the native API or of Transit expects of the key that it changes. */
 public sealed interface KeyExpectation extends Precondition {
-    /** It is no alias or pending import. */
-    record NoPlaceholder() implements KeyExpectation {}
 
     /** It is the one that the caller has seen, and no later key with its name. */
     record Uid(String uid) implements KeyExpectation {}
@@ -25,7 +22,6 @@ public sealed interface KeyExpectation extends Precondition {
     @Override
     default Optional<Reason.WithFault> refusal(Key key) {
         return switch (this) {
-            case NoPlaceholder _ -> unless(!Placeholder.standsForKey(key.main().attributes()), KeyRefusal.NO_SUCH_KEY);
             case Uid(String uid) -> unless(key.uid().equals(uid), KeyRefusal.OTHER_UID);
             case HasVersion(int number) -> unless(key.version(number).isPresent(), KeyRefusal.NO_SUCH_VERSION);
             case CurrentVersion(int number) -> unless(key.current().number() == number, KeyRefusal.NOT_CURRENT);

@@ -20,13 +20,12 @@ import java.util.stream.Stream;
 public record KeyGroup(List<Long> terms, boolean isBrief) {
     public static final KeyGroup ALL = new KeyGroup(List.of());
 
-    /** Without secrets and placeholders. */
+    /** Without secrets and aliases. */
     public static final KeyGroup KEYS = of(ObjectClass.SECRET_KEY, ObjectClass.PRIVATE_KEY, ObjectClass.PUBLIC_KEY);
 
-    /** Also the aliases and the pending imports. */
-    public static final KeyGroup WITH_STAND_INS =
-            new KeyGroup(Stream.concat(KEYS.terms.stream(), Stream.of(SearchDigests.STAND_IN))
-                    .toList());
+    /** Also the {@linkplain Key#isVacant vacant} ones. */
+    public static final KeyGroup WITH_VACANT = new KeyGroup(
+            Stream.concat(KEYS.terms.stream(), Stream.of(SearchDigests.ALIAS)).toList());
 
     private static final int MAX_LABELS = 64;
 
@@ -36,6 +35,10 @@ public record KeyGroup(List<Long> terms, boolean isBrief) {
 
     private KeyGroup(List<Long> terms) {
         this(terms, false);
+    }
+
+    public boolean hasVacant() {
+        return terms.contains(SearchDigests.ALIAS);
     }
 
     public KeyGroup brief() {

@@ -28,6 +28,7 @@ public record KeyLifecycles(
         DeviceLedger devices,
         RequestLedger requests,
         DeletedKeys deleted,
+        KeySettings settings,
         ConversionProgress conversion) {
     public static final KeyLifecycles EMPTY = new KeyLifecycles(
             PartLedger.EMPTY,
@@ -38,42 +39,57 @@ public record KeyLifecycles(
             DeviceLedger.EMPTY,
             RequestLedger.EMPTY,
             DeletedKeys.NONE,
+            KeySettings.DEFAULT,
             ConversionProgress.NOT_BEGUN);
 
     public KeyLifecycles with(PartLedger changed) {
-        return new KeyLifecycles(changed, versions, states, limits, duplicates, devices, requests, deleted, conversion);
+        return new KeyLifecycles(
+                changed, versions, states, limits, duplicates, devices, requests, deleted, settings, conversion);
     }
 
     public KeyLifecycles with(VersionLedger changed) {
-        return new KeyLifecycles(parts, changed, states, limits, duplicates, devices, requests, deleted, conversion);
+        return new KeyLifecycles(
+                parts, changed, states, limits, duplicates, devices, requests, deleted, settings, conversion);
     }
 
     public KeyLifecycles with(KeyStates changed) {
-        return new KeyLifecycles(parts, versions, changed, limits, duplicates, devices, requests, deleted, conversion);
+        return new KeyLifecycles(
+                parts, versions, changed, limits, duplicates, devices, requests, deleted, settings, conversion);
     }
 
     public KeyLifecycles with(LimitLedger changed) {
-        return new KeyLifecycles(parts, versions, states, changed, duplicates, devices, requests, deleted, conversion);
+        return new KeyLifecycles(
+                parts, versions, states, changed, duplicates, devices, requests, deleted, settings, conversion);
     }
 
     public KeyLifecycles with(DuplicatedKeys changed) {
-        return new KeyLifecycles(parts, versions, states, limits, changed, devices, requests, deleted, conversion);
+        return new KeyLifecycles(
+                parts, versions, states, limits, changed, devices, requests, deleted, settings, conversion);
     }
 
     public KeyLifecycles with(DeviceLedger changed) {
-        return new KeyLifecycles(parts, versions, states, limits, duplicates, changed, requests, deleted, conversion);
+        return new KeyLifecycles(
+                parts, versions, states, limits, duplicates, changed, requests, deleted, settings, conversion);
     }
 
     public KeyLifecycles with(RequestLedger changed) {
-        return new KeyLifecycles(parts, versions, states, limits, duplicates, devices, changed, deleted, conversion);
+        return new KeyLifecycles(
+                parts, versions, states, limits, duplicates, devices, changed, deleted, settings, conversion);
     }
 
     public KeyLifecycles with(DeletedKeys changed) {
-        return new KeyLifecycles(parts, versions, states, limits, duplicates, devices, requests, changed, conversion);
+        return new KeyLifecycles(
+                parts, versions, states, limits, duplicates, devices, requests, changed, settings, conversion);
+    }
+
+    public KeyLifecycles with(KeySettings changed) {
+        return new KeyLifecycles(
+                parts, versions, states, limits, duplicates, devices, requests, deleted, changed, conversion);
     }
 
     public KeyLifecycles with(ConversionProgress changed) {
-        return new KeyLifecycles(parts, versions, states, limits, duplicates, devices, requests, deleted, changed);
+        return new KeyLifecycles(
+                parts, versions, states, limits, duplicates, devices, requests, deleted, settings, changed);
     }
 
     /** What remains after the object was destroyed. */

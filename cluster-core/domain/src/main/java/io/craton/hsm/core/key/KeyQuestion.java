@@ -40,6 +40,9 @@ public sealed interface KeyQuestion {
     /** Only for operators. */
     record ListDeleted(Optional<String> name, ObjectHandle after) implements KeyQuestion {}
 
+    /** Those that apply to the requester. */
+    record ReadSettings() implements KeyQuestion {}
+
     record ListDue(HandleIndex.Entry after) implements KeyQuestion {}
 
     /** One kind of answer for each question, and two for refusals. */
@@ -61,6 +64,8 @@ public sealed interface KeyQuestion {
     record Planned(Key.Version current, Optional<Successor> plan) implements Answer {}
 
     record DeletedListed(DeletedPage page) implements Answer {}
+
+    record SettingsRead(KeySettings settings) implements Answer {}
 
     record DueListed(DueKeys due) implements Answer {}
 

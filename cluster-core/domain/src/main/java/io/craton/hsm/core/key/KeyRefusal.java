@@ -127,10 +127,8 @@ public enum KeyRefusal implements Reason.WithFault {
             Fault.TEMPLATE_INCONSISTENT, "A new object cannot take the UID or the permanent name of another key."),
     OPERATORS_ONLY("Only an operator can make this change."),
     NOT_RECOVERABLE("The deletion was scheduled through another interface. Cancel it there."),
-    RESTRICTION_LOST(
-            "The key is disabled, suspended, deactivated or compromised, or has dates, permitted operations, usage"
-                    + " limits or a scheduled deletion. An import would undo that. Lift the restriction, or schedule the"
-                    + " deletion of the key."),
+    OTHER_VALUE(Fault.TEMPLATE_INCONSISTENT, "The key accepts only the value that it has had before."),
+    NO_VALUE("The key waits for the import of its value."),
     LABEL_REQUIRED(Fault.TEMPLATE_INCOMPLETE, "A new key needs a label, and the file has none for it."),
     CREATION_NOT_GRANTED("The grants of the application do not allow creating this secret or a version of it."),
     REPLACEMENT_NOT_GRANTED("The grants of the application do not allow replacing the current version of the secret."),

@@ -6,18 +6,15 @@ import java.util.Optional;
 
 /** What a request means by a name. Anything else that has the name does not exist for it. */
 public enum KindOfKey implements Precondition {
-    /** A private, public or secret key, and not a certificate or a placeholder. */
+    /** A private, public or secret key, and not a certificate or an alias. */
     KEY,
-    /** A stored secret, and not a setting of the token. */
+
     SECRET;
 
     public boolean includes(Key key) {
         return switch (this) {
             case KEY -> key.main().isKey();
-            case SECRET ->
-                key.main().kind() == NameKind.SECRET
-                        && key.current().stage() == Key.Stage.CURRENT
-                        && !NameRules.isSetting(key.name());
+            case SECRET -> key.main().kind() == NameKind.SECRET && key.current().stage() == Key.Stage.CURRENT;
         };
     }
 

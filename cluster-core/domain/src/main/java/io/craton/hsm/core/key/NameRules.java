@@ -7,30 +7,19 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.object.VersionLabels;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** The names that the key service gives to new keys and secrets. PKCS#11 applications can choose any label. */
 public final class NameRules {
-    /** The secret without a value whose settings apply to all secrets of its token. */
-    public static final String SECRET_DEFAULTS = "kms-secret-defaults";
-
-    /** The data object whose presence forbids creating keys in an encryption. */
-    public static final String NO_UPSERT = "kms-disable-upsert";
-
     /** The transport key for which applications wrap the keys that they import. */
     public static final String WRAPPING_KEY = "kms-wrapping-key";
 
-    private static final Set<String> SETTINGS = Set.of(SECRET_DEFAULTS, NO_UPSERT);
-
     private NameRules() {}
 
-    /** Whether the object with this name holds a setting for all applications of its token. */
-    public static boolean isSetting(String name) {
-        return SETTINGS.contains(name);
-    }
-
+    /** A grant on the name of a setting must not be given for a key by mistake. */
     public static boolean isReserved(String name) {
-        return isSetting(name) || name.equals(WRAPPING_KEY);
+        return name.equals(WRAPPING_KEY)
+                || Stream.of(KeySettings.Name.values()).anyMatch(it -> it.text().equals(name));
     }
 
     public static boolean isValid(String name) {

@@ -17,6 +17,7 @@ public record VersionRecord(
         ObjectHandle series,
         int number,
         Key.Stage stage,
+        Key.Content content,
         long sinceMillis,
         Optional<RotationSchedule> schedule,
         int lastNumber) {
@@ -26,22 +27,31 @@ public record VersionRecord(
 
     /** A key that was never rotated in this token. */
     public static VersionRecord first(ObjectHandle key, int number) {
-        return new VersionRecord(key, key, number, Key.Stage.CURRENT, 0, Optional.empty(), number);
+        return new VersionRecord(key, key, number, Key.Stage.CURRENT, Key.Content.VALUE, 0, Optional.empty(), number);
     }
 
     public VersionRecord with(Optional<RotationSchedule> changed) {
-        return new VersionRecord(key, series, number, stage, sinceMillis, changed, lastNumber);
+        return new VersionRecord(key, series, number, stage, content, sinceMillis, changed, lastNumber);
+    }
+
+    public VersionRecord with(Key.Content changed) {
+        return new VersionRecord(key, series, number, stage, changed, sinceMillis, schedule, lastNumber);
+    }
+
+    public boolean hasValue() {
+        return content == Key.Content.VALUE;
     }
 
     /** This entry, knowing the numbers that another one knows. */
     VersionRecord counting(VersionRecord other) {
         return new VersionRecord(
-                key, series, number, stage, sinceMillis, schedule, Math.max(lastNumber, other.lastNumber));
+                key, series, number, stage, content, sinceMillis, schedule, Math.max(lastNumber, other.lastNumber));
     }
 
     /** The entry of a new version in the same series. */
     public VersionRecord successor(ObjectHandle handle, int next) {
-        return new VersionRecord(handle, series, next, Key.Stage.STAGED, 0, Optional.empty(), lastNumber);
+        return new VersionRecord(
+                handle, series, next, Key.Stage.STAGED, Key.Content.VALUE, 0, Optional.empty(), lastNumber);
     }
 
     /** A forged backup can have any number, but the journal takes only positive ones. */
@@ -55,6 +65,6 @@ public record VersionRecord(
     }
 
     VersionRecord entering(Key.Stage next, long nowMillis) {
-        return new VersionRecord(key, series, number, next, nowMillis, Optional.empty(), lastNumber);
+        return new VersionRecord(key, series, number, next, content, nowMillis, Optional.empty(), lastNumber);
     }
 }

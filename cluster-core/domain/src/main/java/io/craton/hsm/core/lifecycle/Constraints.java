@@ -1,5 +1,7 @@
 package io.craton.hsm.core.lifecycle;
 
+import java.util.Optional;
+
 /**
  * The constraints that the token records with each key or data object of a version. Immutable.
  *
@@ -19,5 +21,11 @@ public record Constraints(KeyConstraints ofKey, VersionConstraints ofVersion, lo
     /** Whether nobody may destroy the version. Protection ends for a version that the minimum has put out of use. */
     public boolean protectFromDeletion() {
         return ofKey.isDeletionProtected() && !ofVersion.minimum().isOutOfUse();
+    }
+
+    /** When an imported value expires. Empty if it never does, or if that has been dealt with. */
+    public Optional<Long> valueExpiry() {
+        return Optional.of(ofVersion.deletionMillis())
+                .filter(it -> it != VersionConstraints.NEVER && ofKey.isImportOnly() && !ofVersion.isDeleted());
     }
 }

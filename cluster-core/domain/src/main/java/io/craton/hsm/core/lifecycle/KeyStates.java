@@ -16,11 +16,18 @@ import java.util.stream.Stream;
  *
  * @param destroyed the keys in {@code records} that no longer exist. Their records are only history.
  * @param byTime the keys, by the time of their last change
+ * @param expiries the imported keys, by the time at which their value is to be erased
  */
 public record KeyStates(
-        Table<ObjectHandle, StateRecord> records, Table<ObjectHandle, Boolean> destroyed, HandleIndex byTime) {
+        Table<ObjectHandle, StateRecord> records,
+        Table<ObjectHandle, Boolean> destroyed,
+        HandleIndex byTime,
+        HandleIndex expiries) {
     public static final KeyStates EMPTY = new KeyStates(
-            TokenTable.STATES.byHandle(), TokenTable.DESTROYED.byHandle(), TokenTable.STATES_BY_TIME.index());
+            TokenTable.STATES.byHandle(),
+            TokenTable.DESTROYED.byHandle(),
+            TokenTable.STATES_BY_TIME.index(),
+            TokenTable.EXPIRIES.index());
 
     /** Beyond this, the record of the oldest destroyed key is dropped. */
     public static final int MAX_DESTROYED = 16_384;
@@ -44,19 +51,34 @@ public record KeyStates(
             all = all.replaced(entry.getKey(), Optional.of(entry.getValue()));
         }
         for (ObjectHandle key : gone) {
-            all = new KeyStates(all.records, all.destroyed.plus(key, true), all.byTime);
+            all = new KeyStates(all.records, all.destroyed.plus(key, true), all.byTime, all.expiries);
         }
         return all;
     }
 
     private KeyStates replaced(ObjectHandle key, Optional<StateRecord> after) {
+        StateRecord before = of(key);
         return new KeyStates(
                 after.map(it -> records.plus(key, it)).orElseGet(() -> records.minus(key)),
                 after.isPresent() ? destroyed : destroyed.minus(key),
                 byTime.moved(
                         key,
-                        of(key).last().map(StateChange::atMillis),
-                        after.flatMap(StateRecord::last).map(StateChange::atMillis)));
+                        before.last().map(StateChange::atMillis),
+                        after.flatMap(StateRecord::last).map(StateChange::atMillis)),
+                // In two steps, so that writing a record again completes the index.
+                expiries.moved(key, before.constraints().valueExpiry(), Optional.empty())
+                        .moved(
+                                key,
+                                Optional.empty(),
+                                after.flatMap(it -> it.constraints().valueExpiry())));
+    }
+
+    /** A key whose imported value has expired, and is still to be erased. */
+    public Optional<ObjectHandle> firstExpired(long nowMillis) {
+        return expiries.after(HandleIndex.Entry.START)
+                .findFirst()
+                .filter(it -> it.group() <= nowMillis)
+                .map(HandleIndex.Entry::member);
     }
 
     /** See {@link StateRecord#after}. */

@@ -86,6 +86,19 @@ public record VersionConstraints(
                 false);
     }
 
+    public VersionConstraints deleted() {
+        return new VersionConstraints(
+                notBeforeMillis,
+                expiresMillis,
+                processStartMillis,
+                deletionMillis,
+                true,
+                permitted,
+                minimum,
+                needsApproval,
+                awaitsDeletion);
+    }
+
     public VersionConstraints awaitingDeletion() {
         return new VersionConstraints(
                 notBeforeMillis,

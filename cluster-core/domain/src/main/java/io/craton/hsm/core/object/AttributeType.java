@@ -146,9 +146,9 @@ public enum AttributeType {
     VENDOR_DESCRIPTION(153, Kind.BYTES),
     /** Vendor-defined: the format of a secret, as free text in UTF-8. */
     VENDOR_CONTENT_TYPE(154, Kind.BYTES),
-    /** Vendor-defined: the number of the {@link Placeholder} that a data object without a value is. */
+    /** Only in the data of version 1.0.0, until it is converted: what a data object stands for. */
     VENDOR_PLACEHOLDER(155, Kind.NUMBER),
-    /** Vendor-defined: what a {@link Placeholder} stands for, in UTF-8. */
+    /** The same: the key or the type of key that it stands for. */
     VENDOR_SUBJECT(156, Kind.BYTES),
     /** Vendor-defined: a digest that recognises the value of a key when it is imported again. */
     VENDOR_IMPORT_CHECK(157, Kind.BYTES),
@@ -165,7 +165,10 @@ public enum AttributeType {
      * Vendor-defined: the exclusive or of an imported HMAC key and the one that the key would have otherwise. It tells
      * nothing about either.
      */
-    VENDOR_HMAC_KEY_OFFSET(182, Kind.BYTES);
+    VENDOR_HMAC_KEY_OFFSET(182, Kind.BYTES),
+
+    /** Vendor-defined: the {@linkplain StableIdentity#uidOf UID} of the key that an alias names. */
+    VENDOR_ALIAS_OF(183, Kind.BYTES);
 
     /**
      * The type of a value. A flag is one byte, a number is an unsigned long, bytes are opaque, and the other kinds are

@@ -4,12 +4,12 @@ import java.util.Optional;
 
 /** The two sets of names in a token. A name is unique within its kind, and is looked up in one kind (ADR 70). */
 public enum NameKind {
-    /** Also certificates, and the placeholders that stand for keys. The ordinals are part of stored search terms. */
+    /** Also certificates and aliases. The ordinals are part of stored search terms. */
     KEY,
     SECRET;
 
     public static NameKind of(Attributes object) {
-        return object.objectClass().equals(Optional.of(ObjectClass.DATA)) && !Placeholder.standsForKey(object)
+        return object.objectClass().equals(Optional.of(ObjectClass.DATA)) && !object.has(AttributeType.VENDOR_ALIAS_OF)
                 ? SECRET
                 : KEY;
     }

@@ -32,7 +32,7 @@ public final class SearchDigests {
         SUBJECT,
         KEY_UID,
         PERMANENT_NAME,
-        PLACEHOLDER_SUBJECT,
+        ALIAS_TARGET,
         /** A label with capital letters, in lower case. */
         LOWER_CASE,
         /** The fingerprint of the value of a secret key. */
@@ -43,8 +43,7 @@ public final class SearchDigests {
         PARENT,
         /** A part of the current version of a key. */
         CURRENT_KEY,
-        /** An alias or a pending import. */
-        STAND_IN
+        ALIAS
     }
 
     /** The levels of folders that have terms. A list of a deeper folder reads its ancestor. */
@@ -56,7 +55,7 @@ public final class SearchDigests {
 
     public static final long CURRENT_KEY = term(Kind.CURRENT_KEY, 0, Octets.EMPTY);
 
-    public static final long STAND_IN = term(Kind.STAND_IN, 0, Octets.EMPTY);
+    public static final long ALIAS = term(Kind.ALIAS, 0, Octets.EMPTY);
 
     private SearchDigests() {}
 
@@ -96,8 +95,8 @@ public final class SearchDigests {
     }
 
     private static Stream<Long> ofLists(Attributes object, List<Long> path) {
-        if (Placeholder.standsForKey(object)) {
-            return Stream.of(STAND_IN);
+        if (object.has(AttributeType.VENDOR_ALIAS_OF)) {
+            return Stream.of(ALIAS);
         }
         if (!path.isEmpty()) {
             return ofChildren(object.bytes(AttributeType.LABEL).orElseThrow()).stream();
@@ -121,8 +120,8 @@ public final class SearchDigests {
         value(wanted, AttributeType.VENDOR_KEY_UID).ifPresent(it -> choices.add(List.of(term(Kind.KEY_UID, 0, it))));
         value(wanted, AttributeType.VENDOR_PERMANENT_NAME)
                 .ifPresent(it -> choices.add(List.of(term(Kind.PERMANENT_NAME, 0, it))));
-        value(wanted, AttributeType.VENDOR_SUBJECT)
-                .ifPresent(it -> choices.add(List.of(term(Kind.PLACEHOLDER_SUBJECT, 0, it))));
+        value(wanted, AttributeType.VENDOR_ALIAS_OF)
+                .ifPresent(it -> choices.add(List.of(term(Kind.ALIAS_TARGET, 0, it))));
         value(wanted, AttributeType.ID).ifPresent(it -> choices.add(List.of(term(Kind.ID, 0, it))));
         value(wanted, AttributeType.LABEL)
                 .ifPresent(it -> choices.add(

@@ -38,27 +38,22 @@ public final class StableIdentity {
         return permanentNameOf(main).isPresent() && !main.keyType().equals(Optional.of(KeyType.AES));
     }
 
-    /**
-     * The SHA-256 of a key's public key or check value, by which a second import is recognised. A check value can be
-     * forged, so the placeholder of a secret key also has the fingerprint of its value after this.
-     */
+    /** The SHA-256 of a key's public key or check value, by which the calling node recognises a second import. */
     public static Optional<Octets> importCheckOf(Attributes key) {
         boolean isSecret = key.keyType().filter(KeyType::isSecret).isPresent();
         return key.bytes(isSecret ? AttributeType.CHECK_VALUE : AttributeType.PUBLIC_KEY_INFO)
                 .map(it -> Octets.wrap(Sha256.newDigest().digest(it.toByteArray())));
     }
 
-    /** What the placeholder of a withdrawn key has as CKA_VENDOR_IMPORT_CHECK. */
-    public static Optional<Octets> importCheckOf(Attributes key, Optional<Octets> fingerprint) {
-        return importCheckOf(key)
-                .map(check -> Octets.ofHex(
-                        check.toHex() + fingerprint.map(Octets::toHex).orElse("")));
+    /** What a version has as CKA_VENDOR_IMPORT_CHECK when its value is gone. A check value alone could be forged. */
+    public static Octets importCheckOf(Attributes key, Optional<Octets> fingerprint) {
+        return Octets.ofHex(importCheckOf(key).orElse(Octets.EMPTY).toHex()
+                + fingerprint.orElse(Octets.EMPTY).toHex());
     }
 
-    /** Whether a placeholder has had no value, or one with this {@link #importCheckOf(Attributes) check}. */
-    public static boolean mayAwait(Attributes placeholder, Octets check) {
-        return placeholder
-                .bytes(AttributeType.VENDOR_IMPORT_CHECK)
+    /** Whether a version without a value has had none, or one with this {@link #importCheckOf(Attributes) check}. */
+    public static boolean mayAwait(Attributes main, Octets check) {
+        return main.bytes(AttributeType.VENDOR_IMPORT_CHECK)
                 .orElse(check)
                 .toHex()
                 .startsWith(check.toHex());

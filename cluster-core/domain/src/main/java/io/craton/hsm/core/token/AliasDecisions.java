@@ -1,9 +1,11 @@
 package io.craton.hsm.core.token;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.aws.AwsAlias;
 import io.craton.hsm.core.aws.AwsKeyInfo;
 import io.craton.hsm.core.aws.AwsRefusal;
+import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
@@ -13,14 +15,26 @@ import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.Placeholder;
+import io.craton.hsm.core.object.StableIdentity;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides {@link KeyChange.AssignAlias}. Pure. */
+/** Decides which key an alias names. Pure. */
 record AliasDecisions(KeyAccess access, KeyClock clock) {
-    /** @param key a part that the requester sees */
+    /** Stores the object of the command as an alias of the key that has this part. */
+    static Outcome<Result> create(KeyTransaction transaction, KeyCommand.Create command, ObjectHandle key) {
+        TokenKeys keys = transaction.access().keys();
+        Octets uid =
+                StableIdentity.uidOf(keys.part(keys.mainOf(key)).orElseThrow().attributes());
+        return transaction.createAs(
+                command,
+                given -> given.toBuilder()
+                        .put(AttributeType.VENDOR_ALIAS_OF, uid)
+                        .build());
+    }
+
+    /** Decides {@link KeyChange.AssignAlias} for a part that the requester sees. */
     Decision<TokenEvent> assign(ObjectHandle key, String name) {
         AwsAlias wanted = new AwsAlias(name);
         Key alias = find(wanted.target().selector()).orElse(null);
@@ -46,8 +60,8 @@ record AliasDecisions(KeyAccess access, KeyClock clock) {
 
     /** A key that the requester cannot see must not show through a refusal. */
     private boolean suits(Key alias, Key target) {
-        Optional<AwsKeyInfo> before = Placeholder.ALIAS
-                .subject(alias.main().attributes())
+        Optional<AwsKeyInfo> before = alias.main()
+                .aliasOf()
                 .flatMap(uid -> find(new KeySelector.WithUid(uid)))
                 .flatMap(AwsKeyInfo::of);
         return AwsKeyInfo.of(target)
@@ -59,7 +73,7 @@ record AliasDecisions(KeyAccess access, KeyClock clock) {
     private Decision<TokenEvent> assigned(ObjectHandle alias, String uid) {
         TokenKeys keys = access.keys();
         Attributes changed = keys.part(alias).orElseThrow().attributes().toBuilder()
-                .putAll(Placeholder.ALIAS.attributes(uid))
+                .putText(AttributeType.VENDOR_ALIAS_OF, uid)
                 .build();
         StoredObject stored =
                 keys.reader().withAttributes(keys.state().object(alias).orElseThrow(), changed);

@@ -5,9 +5,7 @@ import io.craton.hsm.core.key.DeletedKeys;
 import io.craton.hsm.core.key.Deletion;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyRefusal;
-import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.lifecycle.DuplicatedKeys;
-import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.util.Collections;
 import java.util.List;
@@ -51,7 +49,8 @@ public record DeletionDecisions(TokenKeys keys) {
     }
 
     private Decision<TokenEvent> removal(List<ObjectHandle> objects, Optional<UserAndTime> by) {
-        List<ObjectHandle> all = Stream.concat(objects.stream(), new NameDecisions(keys).endingWith(objects).stream())
+        List<ObjectHandle> all = Stream.concat(
+                        objects.stream(), new NameDecisions(keys).aliasesEndingWith(objects).stream())
                 .distinct()
                 .toList();
         return all.size() > Deletion.MAX_OBJECTS
@@ -59,15 +58,12 @@ public record DeletionDecisions(TokenKeys keys) {
                 : new Decision.Accepted<>(removing(all, by).toList(), new Result.Objects(all));
     }
 
-    /** The events for exactly these objects. Nothing is kept of objects that only stand for something else. */
+    /** The events for exactly these objects. Nothing is kept of a lone alias, or of a version without a value. */
     Stream<TokenEvent> removing(List<ObjectHandle> objects, Optional<UserAndTime> by) {
         TokenState state = keys.state();
         long keptMillis = TimeUnit.DAYS.toMillis(state.policy().keepDeletedDays());
         boolean hasValue = objects.stream()
-                .anyMatch(object -> keys.part(object)
-                        .filter(it -> it.attributes().has(AttributeType.VENDOR_PLACEHOLDER)
-                                || NameRules.isSetting(it.attributes().text(AttributeType.LABEL)))
-                        .isEmpty());
+                .anyMatch(object -> keys.part(object).map(keys::isObject).orElse(true));
         if (by.isEmpty() || keptMillis == 0 || !hasValue) {
             return Stream.of(new TokenEvent.PartsDestroyed(objects));
         }

@@ -251,7 +251,7 @@ record EditDecisions(TokenKeys keys, long nowMillis) {
         KeyConstraints key = KeyEdits.applied(edits, previous.ofKey());
         List<KeyEdit> inherited = new ArrayList<>(
                 List.of(new KeyEdit.PermittedOperations(previous.ofVersion().permitted())));
-        if (key.versionLifetimeMillis() > 0 && !main.attributes().has(AttributeType.VENDOR_PLACEHOLDER)) {
+        if (key.versionLifetimeMillis() > 0) {
             long end = Math.min(nowMillis + key.versionLifetimeMillis(), KeyEdit.MAX_MILLIS);
             inherited.add(main.isKey() ? new KeyEdit.Expires(end) : new KeyEdit.SoftDeletionAt(end));
         }

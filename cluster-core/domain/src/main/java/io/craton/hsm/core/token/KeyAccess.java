@@ -85,6 +85,11 @@ record KeyAccess(TokenKeys keys, Requester by, AccessPolicy policy) {
                 && PartGrants.isVisible(policy, state().slot(), object.attributes(), () -> holdersOf(object.handle()));
     }
 
+    /** Whether the requester finds this key by its name or ID, and in lists. */
+    boolean isOffered(Key key) {
+        return by.user().isOperator() || !key.isVacant();
+    }
+
     /** The search terms of a list, or those of the grants if these name every key that the requester sees. */
     List<Long> narrowed(List<Long> terms) {
         List<Long> granted = KeyGroup.selectedBy(policy.grants()).terms();

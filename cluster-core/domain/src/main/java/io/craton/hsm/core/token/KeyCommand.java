@@ -4,6 +4,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Successor;
@@ -33,6 +34,7 @@ public sealed interface KeyCommand {
             case AddVersion it -> it.options().stream().flatMap(options -> options.then().stream());
             case ChangeSecret it -> it.change().changes();
             case ReplaceCertificates it -> it.then().stream();
+            case Configure _ -> Stream.empty();
         };
     }
 
@@ -63,6 +65,7 @@ public sealed interface KeyCommand {
                     KeyChange.CancelDeletion _,
                     KeyChange.Destroy _,
                     KeyChange.DestroyObject _,
+                    KeyChange.RemoveValue _,
                     KeyChange.SetAttributes _,
                     KeyChange.MarkFetched _,
                     KeyChange.Purge _,
@@ -98,6 +101,19 @@ public sealed interface KeyCommand {
         public KeyCommand resealed(UnaryOperator<NewObject> reseal) {
             return new ChangeSecret(
                     by, target, change, objects.stream().map(reseal).toList());
+        }
+    }
+
+    /** Changes a setting of the token. Needs a session. */
+    record Configure(Requester by, KeySettings.Change change) implements KeyCommand {
+        @Override
+        public List<NewObject> objects() {
+            return List.of();
+        }
+
+        @Override
+        public KeyCommand resealed(UnaryOperator<NewObject> reseal) {
+            return this;
         }
     }
 

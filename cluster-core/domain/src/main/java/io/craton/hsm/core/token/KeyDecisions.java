@@ -85,6 +85,7 @@ final class KeyDecisions {
                         keys.loss(key, it.allVersions(), access.by().user().isOperator()),
                         it.erases());
             case KeyChange.DestroyObject _ -> destroyObject();
+            case KeyChange.RemoveValue _ -> new ValueDecisions(keys).remove(access, keys.mainOf(key));
             case KeyChange.SetAttributes it -> objects().setAttributes(access, key, it.changes());
             case KeyChange.MarkFetched _ -> objects().markFetched(access, key);
             case KeyChange.Purge _ -> purge();

@@ -118,7 +118,9 @@ final class KeyLists {
             Optional<Part> object = Optional.of(reached)
                     .filter(access::sees)
                     .flatMap(keys::part)
-                    .filter(it -> ObjectRules.isFoundBy(it.attributes(), query.wanted()) && hasInLabel(it, text))
+                    .filter(it -> ObjectRules.isFoundBy(it.attributes(), query.wanted())
+                            && hasInLabel(it, text)
+                            && keys.isObject(it))
                     .map(this::brief);
             object.ifPresent(found::add);
             bytes += object.map(it -> bytesOf(it.attributes())).orElse(0L);
@@ -165,7 +167,7 @@ final class KeyLists {
             Optional<SearchPage.Hit> hit = Optional.of(next)
                     .filter(access::sees)
                     .flatMap(seen -> views.around(seen, 1))
-                    .flatMap(key -> keys.part(next).map(part -> hit(key, part)));
+                    .flatMap(key -> keys.part(next).filter(keys::isObject).map(part -> hit(key, part)));
             bytes += hit.map(one -> bytesOf(one.key()) + bytesOf(one.attributes()))
                     .orElse(0L);
             if (bytes > MAX_PAGE_BYTES && !hits.isEmpty()) {
@@ -222,7 +224,8 @@ final class KeyLists {
     private Optional<Key> listed(ObjectHandle oldest, KeyGroup group) {
         ObjectHandle current =
                 keys.inStage(oldest, Key.Stage.CURRENT).map(VersionRecord::key).orElse(oldest);
-        return group.isBrief() ? views.brief(current) : views.whole(current);
+        return (group.isBrief() ? views.brief(current) : views.whole(current))
+                .filter(key -> group.hasVacant() || access.isOffered(key));
     }
 
     /** Nothing is known about a locked object that holds no key material. */

@@ -1,8 +1,10 @@
 package io.craton.hsm.core.token;
 
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
@@ -15,8 +17,8 @@ import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.ObjectRefusal;
 import io.craton.hsm.core.key.Precondition;
 import io.craton.hsm.core.key.VersionOptions;
+import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectName;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.repeat.ClientChange;
 import io.craton.hsm.core.repeat.RememberedRequest;
 import io.craton.hsm.core.usage.UserAndTime;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -149,7 +152,14 @@ final class KeyTransaction {
         return switch (command) {
             case KeyCommand.Create it
             when it.creation().basis().isPresent() ->
-                new PlaceholderDecisions(this, it).decide(it.creation().basis().get());
+                switch (it.creation().basis().get()) {
+                    case CreationBasis.AliasOf(KeyTarget key) ->
+                        find(key).flatMap(found -> AliasDecisions.create(this, it, found));
+                    case CreationBasis.Announced(Attributes key) -> new ImportDecisions(this, it).announce(key);
+                    case CreationBasis.ValueOf(KeyTarget version) ->
+                        find(version).flatMap(new ImportDecisions(this, it)::fill);
+                };
+            case KeyCommand.Configure it -> add(new SettingDecisions(access()).change(it.change()));
             case KeyCommand.Create it -> new VersionSequence(this).create(it);
             // The object may be gone, or be one that only a later backup has.
             case KeyCommand.Apply it
@@ -250,6 +260,30 @@ final class KeyTransaction {
                 .flatMap(created -> followedBy(created, creation.then()));
     }
 
+    /** Stores the one object of a command with other attributes, under the rules of every creation. */
+    Outcome<Result> createAs(KeyCommand.Create command, UnaryOperator<Attributes> completion) {
+        TokenKeys now = access().keys();
+        List<StoredObject> given = now.numbered(command.objects());
+        List<Key.Part> parts = now.read(given);
+        if (given.size() != 1 || parts.isEmpty()) {
+            return Outcome.refused(Fault.ARGUMENTS_BAD);
+        }
+        Attributes completed = completion.apply(parts.getFirst().attributes());
+        if (!access().policy().permits(Right.CREATE, now.state().slot(), completed)) {
+            return Outcome.refused(KeyRefusal.CREATION_NOT_GRANTED);
+        }
+        StoredObject stored = now.reader().withAttributes(given.getFirst(), completed);
+        return create(
+                List.of(new NewObject(stored.uid(), stored.isPrivate(), stored.attributes(), stored.material())),
+                command.creation());
+    }
+
+    /** Records that the version which a step has just stored has no value. */
+    Outcome<Result> withoutValue(Result stored, Key.Content content) {
+        ObjectHandle main = objectsOf(stored).getFirst();
+        return add(new ValueDecisions(access().keys()).marked(main, content)).map(_ -> stored);
+    }
+
     /** The result lists the new objects. */
     Outcome<Result> addVersion(ObjectHandle key, KeyCommand.AddVersion command) {
         return step(key, now -> authored(now, new RotationDecisions(now, clock).add(key, command)))
@@ -290,6 +324,10 @@ final class KeyTransaction {
             case KeyChange.OfOlderVersions it ->
                 each(olderVersions(key, it.number()), main -> apply(main, it.change()));
             case KeyChange.RequireAbsent it -> absent(it.other());
+            case KeyChange.RequireUpsert _ ->
+                new SettingDecisions(access()).applying().forbidsUpsert()
+                        ? Outcome.refused(KeyRefusal.OTHER_EXISTS)
+                        : Outcome.done(Result.NOTHING);
             case KeyChange.Independent it -> apply(it);
             case KeyChange.Promote it ->
                 new PromotionDecisions(access(), clock)
@@ -362,18 +400,16 @@ final class KeyTransaction {
         return outcome;
     }
 
-    /** The main parts of those among these versions that the requester sees and that have a value, oldest first. */
+    /** The main parts of those among these versions that the requester sees, oldest first. A secret needs a value. */
     List<ObjectHandle> versions(ObjectHandle key, List<Integer> numbers) {
         KeyAccess now = access();
         return now.keys().seriesOf(key).stream()
                 .filter(it -> numbers.contains(it.number())
                         || (it.stage() == Key.Stage.CURRENT && numbers.contains(KeyChange.OfVersions.CURRENT)))
+                .filter(it -> it.hasValue()
+                        || now.keys().part(it.key()).filter(Key.Part::isKey).isPresent())
                 .map(it -> it.key())
-                .filter(main -> now.sees(main)
-                        && now.keys()
-                                .part(main)
-                                .filter(it -> Placeholder.standsForValue(it.attributes()))
-                                .isEmpty())
+                .filter(now::sees)
                 .toList();
     }
 

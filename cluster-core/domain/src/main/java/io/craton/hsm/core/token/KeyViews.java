@@ -29,7 +29,6 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.usage.KeyTotals;
 import io.craton.hsm.core.usage.UseTally;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -70,6 +69,7 @@ public final class KeyViews {
                 access.by().user().isOperator()
                         ? new KeyQuestion.DeletedListed(lists().deleted(it))
                         : new KeyQuestion.Refused(KeyRefusal.OPERATORS_ONLY);
+            case KeyQuestion.ReadSettings _ -> new KeyQuestion.SettingsRead(new SettingDecisions(access).applying());
             case KeyQuestion.ListDue it -> new KeyQuestion.DueListed(due(it));
         };
     }
@@ -98,7 +98,9 @@ public final class KeyViews {
                 .limit(2)
                 .toList();
         if (found.size() == 1) {
+            boolean isByName = selector instanceof KeySelector.Named || selector instanceof KeySelector.WithId;
             return view.apply(found.getFirst())
+                    .filter(key -> !isByName || access.isOffered(key))
                     .<KeyQuestion.Answer>map(KeyQuestion.Found::new)
                     .orElseGet(() -> new KeyQuestion.Refused(KeyRefusal.NO_SUCH_KEY));
         }
@@ -147,11 +149,10 @@ public final class KeyViews {
         return holder.isEmpty() ? keys.having(AttributeType.LABEL, name).map(Part::handle) : holder.stream();
     }
 
-    /** The current version of the key that these versions belong to. An imported key hides the data that stood for it. */
+    /** The current version of the key that these versions belong to. */
     private Stream<ObjectHandle> currentOf(Stream<Part> versions) {
         return versions
-                .limit(2)
-                .min(Comparator.comparing(part -> !part.isKey()))
+                .findFirst()
                 .flatMap(part -> keys.inStage(part.handle(), Key.Stage.CURRENT))
                 .map(VersionRecord::key)
                 .stream();
@@ -227,6 +228,7 @@ public final class KeyViews {
         return Optional.of(new Key.Version(
                 record.number(),
                 record.stage(),
+                record.content(),
                 record.sinceMillis(),
                 Stream.concat(
                                 Stream.of(shown(main, effective, true, isDetailed)),

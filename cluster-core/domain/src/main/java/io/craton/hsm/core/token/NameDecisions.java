@@ -11,13 +11,9 @@ import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Rotation.Member;
 import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyCopies;
-import io.craton.hsm.core.lifecycle.KeyHold;
-import io.craton.hsm.core.lifecycle.KeyValidity;
 import io.craton.hsm.core.object.AttributeType;
-import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.SearchDigests;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.VersionLabels;
@@ -27,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -38,153 +33,42 @@ record NameDecisions(TokenKeys keys) {
     /** Bounds the work if very many objects have the same label. A key is older than those that try to take its name. */
     private static final int MAX_NAMESAKES = 64;
 
-    /**
-     * Why a new object cannot have its label or identity.
-     *
-     * @param fingerprint see {@link ObjectReader#fingerprint}
-     * @param mayDestroy whether the creator may destroy an existing object
-     */
-    Optional<KeyRefusal> creationRefusal(
-            Part created, Supplier<Optional<Octets>> fingerprint, Predicate<Part> mayDestroy) {
-        Attributes claims = created.attributes();
-        Optional<Part> predecessor = predecessorOf(created, fingerprint).filter(mayDestroy);
-        if (claims.has(AttributeType.VENDOR_KEY_UID) && predecessor.isEmpty()) {
+    /** Why a new object cannot have its label or identity. */
+    Optional<KeyRefusal> creationRefusal(Part created) {
+        if (created.attributes().has(AttributeType.VENDOR_KEY_UID)) {
             return Optional.of(KeyRefusal.OTHER_IDENTITY);
         }
-        if (predecessor.filter(this::isRestricted).isPresent()) {
-            return Optional.of(KeyRefusal.RESTRICTION_LOST);
-        }
-        Octets name = StableIdentity.permanentNameOf(claims).orElse(null);
+        Octets name = StableIdentity.permanentNameOf(created.attributes()).orElse(null);
         if (name == null) {
-            return labelRefusal(created).or(() -> aliasRefusal(created));
+            return labelRefusal(created);
         }
-        boolean isNamedSo = Placeholder.IMPORT.marks(claims)
-                ? claims.text(AttributeType.LABEL)
-                        .equals(claims.text(AttributeType.VENDOR_PERMANENT_NAME) + Placeholder.IMPORT_SUFFIX)
-                : isSecretOrPrivateKey(created) && created.label().equals(name);
-        if (!isNamedSo) {
+        if (!isSecretOrPrivateKey(created) || !created.label().equals(name)) {
             return Optional.of(KeyRefusal.OTHER_IDENTITY);
         }
         return keys.state().hasDataKey()
-                ? namesakes(NameKind.KEY, name)
-                        .filter(other ->
-                                predecessor.filter(it -> isOfSameKey(it, other)).isEmpty())
-                        .findAny()
-                        .map(_ -> KeyRefusal.NAME_TAKEN)
+                ? namesakes(NameKind.KEY, name).findAny().map(_ -> KeyRefusal.NAME_TAKEN)
                 : Optional.of(KeyRefusal.NO_LOGIN);
-    }
-
-    /** A key whose value is imported later takes its identity from its placeholder, and can pass it back to one. */
-    private Optional<Part> predecessorOf(Part created, Supplier<Optional<Octets>> fingerprint) {
-        List<Part> holders = keys.withUid(created.bytes(AttributeType.VENDOR_KEY_UID))
-                .limit(2)
-                .toList();
-        return holders.stream()
-                .filter(it -> holders.size() == 1 && (fills(created, fingerprint.get(), it) || withdraws(created, it)))
-                .filter(it -> StableIdentity.permanentNameOf(it.attributes())
-                        .equals(StableIdentity.permanentNameOf(created.attributes())))
-                .findFirst();
-    }
-
-    /**
-     * Whether something restricts a key or its placeholder that would not pass to the other. As at AWS, a key that only an
-     * application has disabled may come back enabled.
-     */
-    private boolean isRestricted(Part main) {
-        List<KeyHold> harmless = main.isKey() ? List.of(KeyHold.APPLICATION) : List.of();
-        return keys.deletionOf(main.handle()).isPresent()
-                || !keys.keysOf(main.handle())
-                        .allMatch(part -> harmless.containsAll(keys.state()
-                                        .lifecycles()
-                                        .states()
-                                        .of(part)
-                                        .holds())
-                                && keys.validityWithoutHolds(part)
-                                        .with(keys.constraintsOf(part))
-                                        .equals(KeyValidity.UNRESTRICTED)
-                                && keys.state()
-                                        .lifecycles()
-                                        .limits()
-                                        .key(part)
-                                        .limits()
-                                        .isEmpty());
-    }
-
-    /** A placeholder that has had a value accepts only the same one again. Those of version 1.0.0 have no fingerprint. */
-    private static boolean fills(Part key, Optional<Octets> fingerprint, Part placeholder) {
-        return standsFor(placeholder, key)
-                && (!placeholder.attributes().has(AttributeType.VENDOR_IMPORT_CHECK)
-                        || awaits(placeholder, key, fingerprint)
-                        || awaits(placeholder, key, Optional.empty()));
-    }
-
-    /** Only a key that has filled a placeholder can return to one. */
-    private boolean withdraws(Part placeholder, Part key) {
-        return standsFor(placeholder, key)
-                && key.attributes().has(AttributeType.VENDOR_IMPORT_CHECK)
-                && awaits(placeholder, key, keys.fingerprintOf(key.handle()));
-    }
-
-    private static boolean standsFor(Part placeholder, Part key) {
-        return Placeholder.IMPORT.marks(placeholder.attributes()) && isSecretOrPrivateKey(key);
-    }
-
-    private static boolean awaits(Part placeholder, Part key, Optional<Octets> fingerprint) {
-        return StableIdentity.importCheckOf(key.attributes(), fingerprint)
-                .filter(placeholder.bytes(AttributeType.VENDOR_IMPORT_CHECK)::equals)
-                .isPresent();
     }
 
     private static boolean isSecretOrPrivateKey(Part object) {
         return object.is(ObjectClass.PRIVATE_KEY) || object.is(ObjectClass.SECRET_KEY);
     }
 
-    /** An alias must not come too late to end with its key. */
-    private Optional<KeyRefusal> aliasRefusal(Part object) {
-        return Placeholder.ALIAS.marks(object.attributes())
-                        && keys.withUid(object.bytes(AttributeType.VENDOR_SUBJECT))
-                                .findAny()
-                                .isEmpty()
-                ? Optional.of(KeyRefusal.NO_SUCH_KEY)
-                : Optional.empty();
-    }
-
-    /**
-     * What else ends with these objects. A key may have been restricted after its placeholder was created, and must not
-     * come back through that.
-     */
-    List<ObjectHandle> endingWith(List<ObjectHandle> destroyed) {
-        List<ObjectHandle> placeholders = keys
-                .part(destroyed.getFirst())
-                .filter(main ->
-                        main.isKey() && main.attributes().has(AttributeType.VENDOR_IMPORT_CHECK) && isRestricted(main))
-                .stream()
-                .flatMap(main ->
-                        keys.withUid(StableIdentity.uidOf(main.attributes())).limit(TokenKeys.MAX_MATCHES))
-                .filter(it -> Placeholder.IMPORT.marks(it.attributes()))
-                .map(Part::handle)
-                .toList();
-        List<ObjectHandle> gone =
-                Stream.concat(destroyed.stream(), placeholders.stream()).toList();
-        return Stream.concat(placeholders.stream(), aliasesEndingWith(gone).stream())
-                .toList();
-    }
-
-    /** The aliases of the key that ends with these objects; none if another version or a placeholder keeps its UID. */
-    private List<ObjectHandle> aliasesEndingWith(List<ObjectHandle> destroyed) {
+    /** The aliases of the key that ends with these objects; none if another version keeps its UID. */
+    List<ObjectHandle> aliasesEndingWith(List<ObjectHandle> destroyed) {
         Set<ObjectHandle> gone = Set.copyOf(destroyed);
         Octets uid = keys.part(destroyed.getFirst())
                 .map(main -> StableIdentity.uidOf(main.attributes()))
                 .orElse(Octets.EMPTY);
-        List<ObjectHandle> aliases = keys.having(AttributeType.VENDOR_SUBJECT, uid)
+        List<ObjectHandle> aliases = keys.having(AttributeType.VENDOR_ALIAS_OF, uid)
                 .limit(TokenKeys.MAX_MATCHES)
-                .filter(it -> Placeholder.ALIAS.marks(it.attributes()) && !gone.contains(it.handle()))
+                .filter(it -> !gone.contains(it.handle()))
                 .map(Part::handle)
                 .toList();
         return aliases.isEmpty() || keys.withUid(uid).allMatch(it -> gone.contains(it.handle())) ? aliases : List.of();
     }
 
-    /** Why an object cannot have the label or target that C_SetAttributeValue gives it. */
+    /** Why an object cannot have the label that C_SetAttributeValue gives it. */
     Optional<KeyRefusal> changeRefusal(StoredObject changed) {
         Part before = keys.part(changed.handle()).orElse(null);
         Part after = keys.read(List.of(changed)).stream().findFirst().orElse(null);
@@ -192,13 +76,13 @@ record NameDecisions(TokenKeys keys) {
             return Optional.empty();
         }
         if (before.label().equals(after.label())) {
-            return aliasRefusal(after);
+            return Optional.empty();
         }
         boolean namesKey = keys.hasSeveralVersions(before.handle())
                 || before.attributes().has(AttributeType.VENDOR_PERMANENT_NAME);
         return namesKey && !before.is(ObjectClass.CERTIFICATE)
                 ? Optional.of(KeyRefusal.RENAME_WHOLE_KEY)
-                : labelRefusal(after).or(() -> aliasRefusal(after));
+                : labelRefusal(after);
     }
 
     /** Public keys and certificates get the label of their key, before or after they are recorded as its parts. */
@@ -207,6 +91,7 @@ record NameDecisions(TokenKeys keys) {
                 ? namesakes(object.kind(), object.label())
                         .filter(other -> !isOfSameKey(other, object) && !isCopyOf(other, object))
                         .filter(other -> keys.hasSeveralVersions(other.handle())
+                                || !keys.isObject(other)
                                 || keys.state()
                                         .lifecycles()
                                         .states()
@@ -311,7 +196,6 @@ record NameDecisions(TokenKeys keys) {
         }
         Part main = current.parts().getFirst();
         if (!main.attributes().flag(AttributeType.MODIFIABLE)
-                || Placeholder.IMPORT.marks(main.attributes())
                 || NameRules.isReserved(new String(former.toByteArray(), StandardCharsets.UTF_8))) {
             return Decision.refused(KeyRefusal.NOT_RENAMABLE);
         }

@@ -7,7 +7,6 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key.Part;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.NamePage;
-import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
@@ -140,6 +139,10 @@ final class NameLists {
         if (!object.isKey() || !isCurrent(object) || (!main.equals(object.handle()) && access.sees(main))) {
             return "";
         }
+        // Only an imported key can lack its value, which saves reading the ledger for the others.
+        if (!object.isGenerated() && !keys.hasValue(object.handle())) {
+            return "";
+        }
         if (!object.label().isEmpty()) {
             return object.attributes().text(AttributeType.LABEL);
         }
@@ -155,10 +158,8 @@ final class NameLists {
     /** Empty unless the object is the current version of a secret below the folder. */
     private String nameInFolder(Part object) {
         String name = object.attributes().text(AttributeType.LABEL);
-        if (object.kind() != NameKind.SECRET
-                || !isCurrent(object)
-                || NameRules.isSetting(name)
-                || !name.startsWith(folder)) {
+        if (object.kind() != NameKind.SECRET || !isCurrent(object) || !name.startsWith(folder)) {
+
             return "";
         }
         int slash = name.indexOf('/', folder.length());

@@ -81,7 +81,7 @@ final class PartDecisions {
                 Stream.concat(Stream.of(event), parts.event().stream()).toList(),
                 new Result.Objects(stored.stream().map(StoredObject::handle).toList()));
         return key.flatMap(parts::takenName)
-                .or(() -> parts.claimedName(stored).map(Decision::<TokenEvent>refused))
+                .or(() -> parts.claimedName().map(Decision::<TokenEvent>refused))
                 .orElseGet(() ->
                         parts.constrained(key.orElse(KeyCreation.DEFAULT), copies.linked(accepted, parts.created)));
     }
@@ -291,23 +291,11 @@ final class PartDecisions {
     }
 
     /** The rules for names that also bind PKCS#11, which may otherwise repeat a label. */
-    private Optional<KeyRefusal> claimedName(List<StoredObject> stored) {
+    private Optional<KeyRefusal> claimedName() {
         NameDecisions names = new NameDecisions(keys);
         return created.stream()
-                .flatMap(part -> names
-                        .creationRefusal(
-                                part,
-                                () -> fingerprintOf(part, stored),
-                                holder -> permits(Set.of(Right.DESTROY), holder.attributes()))
-                        .stream())
+                .flatMap(part -> names.creationRefusal(part).stream())
                 .findFirst();
-    }
-
-    private Optional<Octets> fingerprintOf(Part part, List<StoredObject> stored) {
-        return stored.stream()
-                .filter(it -> it.handle().equals(part.handle()))
-                .findFirst()
-                .flatMap(keys.reader()::fingerprint);
     }
 
     /** Private objects have names too, so this needs the data key. */

@@ -168,6 +168,7 @@ record Repetitions(KeyAccess access, ClientChange change, KeyClock clock) {
         return new Key.Version(
                 it.number(),
                 stage,
+                it.content(),
                 it.sinceMillis(),
                 it.parts(),
                 it.state(),

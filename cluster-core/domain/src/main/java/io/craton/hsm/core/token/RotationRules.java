@@ -56,16 +56,23 @@ final class RotationRules {
 
     /** How to generate the successor of the current version. Empty if that is unreadable or cannot be generated. */
     Optional<Successor> successor(ObjectHandle key, Octets id, Optional<VersionOptions> options) {
-        return keys.inStage(key, Key.Stage.CURRENT).flatMap(keys::member).flatMap(current -> {
-            Optional<LocalDate> created =
-                    state.usage().of(current.version().key()).totals().created().map(it -> date(it.atMillis()));
-            return Successor.of(
-                            keys.effective(current.parts().getFirst()),
-                            current.first(ObjectClass.PUBLIC_KEY).map(keys::effective),
-                            id)
-                    .map(it -> it.resized(options.map(VersionOptions::size).orElse(Attributes.NONE)))
-                    .map(it -> it.validFrom(date(clock.millis()), created));
-        });
+        return keys.inStage(key, Key.Stage.CURRENT)
+                .filter(VersionRecord::hasValue)
+                .flatMap(keys::member)
+                .flatMap(current -> {
+                    Optional<LocalDate> created = state.usage()
+                            .of(current.version().key())
+                            .totals()
+                            .created()
+                            .map(it -> date(it.atMillis()));
+                    return Successor.of(
+                                    keys.effective(current.parts().getFirst()),
+                                    current.first(ObjectClass.PUBLIC_KEY).map(keys::effective),
+                                    id)
+                            .map(it ->
+                                    it.resized(options.map(VersionOptions::size).orElse(Attributes.NONE)))
+                            .map(it -> it.validFrom(date(clock.millis()), created));
+                });
     }
 
     private static LocalDate date(long millis) {
@@ -98,6 +105,9 @@ final class RotationRules {
             return Optional.of(KeyRefusal.NOT_CURRENT);
         }
         Part main = member.parts().getFirst();
+        if (main.isKey() && !version.hasValue()) {
+            return Optional.of(KeyRefusal.NO_VALUE);
+        }
         boolean hasSuccessors = isGenerated
                 ? successor(version.key(), Octets.EMPTY, Optional.empty())
                         .filter(Successor::isValid)

@@ -12,8 +12,6 @@ import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
-import io.craton.hsm.core.key.KeyTarget;
-import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.SecretChange;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
@@ -21,7 +19,6 @@ import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.lifecycle.KeyConstraints;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.KeyTags;
-import io.craton.hsm.core.object.Placeholder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +45,10 @@ record SecretDecisions(KeyTransaction transaction, KeyCommand.ChangeSecret comma
         return switch (command.change()) {
             case SecretChange.Write it -> writeFirst(name, it);
             case SecretChange.Configure it ->
-                it.creates() ? create(name, it.ofNewSecret(), it.edits()) : found.asRefusal();
+                it.creates()
+                        ? create(name, it.ofNewSecret(), it.edits())
+                                .flatMap(created -> transaction.withoutValue(created, Key.Content.AWAITED))
+                        : found.asRefusal();
             case SecretChange.Destroy _ -> found.asRefusal();
         };
     }
@@ -92,9 +92,7 @@ record SecretDecisions(KeyTransaction transaction, KeyCommand.ChangeSecret comma
         if (version.stage() != Key.Stage.CURRENT) {
             return Outcome.refused(KeyRefusal.NOT_CURRENT);
         }
-        boolean isUnwritten = keys().part(current)
-                .filter(it -> Placeholder.UNWRITTEN_SECRET.marks(it.attributes()))
-                .isPresent();
+        boolean isUnwritten = version.content() == Key.Content.AWAITED;
         KeyConstraints defaults = defaults();
         KeyConstraints own = settingsOf(current);
         return checkVersion(
@@ -167,15 +165,12 @@ record SecretDecisions(KeyTransaction transaction, KeyCommand.ChangeSecret comma
     private Outcome<Result> destroy(ObjectHandle version) {
         return keys().versionOf(version).stage() == Key.Stage.CURRENT
                 ? add(version, Staging.REPLACE, List.of())
+                        .flatMap(added -> transaction.withoutValue(added, Key.Content.REMOVED))
                 : transaction.apply(version, new KeyChange.Destroy(false));
     }
 
-    /** They do not apply to a requester whose grants hide their object. */
     private KeyConstraints defaults() {
-        return transaction.find(KeyTarget.of(KeySelector.secret(NameRules.SECRET_DEFAULTS)))
-                        instanceof Outcome.Done<ObjectHandle>(ObjectHandle object)
-                ? settingsOf(object)
-                : KeyConstraints.NONE;
+        return new SettingDecisions(transaction.access()).applying().ofSecrets();
     }
 
     private KeyConstraints settingsOf(ObjectHandle version) {

@@ -11,6 +11,7 @@ import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.ConversionProgress;
 import io.craton.hsm.core.key.Deletion;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.ScheduledDeletion;
 import io.craton.hsm.core.key.VersionRecord;
@@ -245,9 +246,9 @@ public sealed interface TokenEvent {
         }
     }
 
-    /** A step of a rotation, or a changed schedule.
+    /** A step of a rotation, a changed schedule, or a version that has got or lost its value.
      *
-     * @param objects new objects, and existing ones with another label
+     * @param objects new objects, and existing ones with another label or value
      * @param creator of the new objects; empty if there are none
      */
     record KeyRotated(List<StoredObject> objects, List<VersionRecord> versions, Optional<UserAndTime> creator)
@@ -288,6 +289,9 @@ public sealed interface TokenEvent {
             return revokes ? entries.stream().map(Entry::object).toList() : List.of();
         }
     }
+
+    /** An application has changed a setting of the token. */
+    record SettingsChanged(KeySettings settings) implements KeyEvent {}
 
     /** Existing objects got other attributes. */
     record AttributesChanged(List<StoredObject> objects) implements KeyEvent {

@@ -1,5 +1,6 @@
 package io.craton.hsm.core.token;
 
+import io.craton.hsm.core.device.DeviceEntry;
 import io.craton.hsm.core.device.DeviceLedger;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ApplicationId;
@@ -216,6 +217,7 @@ final class TokenEvolution {
             case TokenEvent.KeyStatesChanged it -> KeyStateDecisions.evolve(state, it);
             case TokenEvent.HoldChanged it -> KeyStateDecisions.evolve(state, it);
             case TokenEvent.ConstraintsChanged it -> EditDecisions.evolve(state, it);
+            case TokenEvent.SettingsChanged it -> state.withLifecycles(keys.with(it.settings()));
             case TokenEvent.AttributesChanged it -> state.withObjects(it.objects());
             case TokenEvent.LimitsChanged it -> LimitDecisions.evolve(state, it.change());
             case TokenEvent.DeletionScheduled it ->
@@ -261,10 +263,13 @@ final class TokenEvolution {
         long counter = state.objectCounter();
         DeviceLedger devices = state.lifecycles().devices();
         for (StoredObject object : written) {
-            devices = object.deviceEntry()
-                    .filter(_ -> !state.objects().containsKey(object.handle()))
-                    .map(devices::withReference)
-                    .orElse(devices);
+            Optional<DeviceEntry> before = devices.device()
+                    .flatMap(_ -> state.outline(object.handle()))
+                    .flatMap(StoredObject::deviceEntry);
+            if (!before.equals(object.deviceEntry())) {
+                devices = before.map(devices::withoutReference).orElse(devices);
+                devices = object.deviceEntry().map(devices::withReference).orElse(devices);
+            }
             counter = Math.max(counter, object.handle().value() >>> 1);
         }
         boolean areNew = written.stream().allMatch(it -> it.handle().value() >>> 1 > state.objectCounter());

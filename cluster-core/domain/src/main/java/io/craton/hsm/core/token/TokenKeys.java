@@ -400,7 +400,7 @@ public final class TokenKeys {
     }
 
     /** The readable main parts with this {@link StableIdentity#uidOf UID}. */
-    Stream<Part> withUid(Octets uid) {
+    public Stream<Part> withUid(Octets uid) {
         return Stream.of(AttributeType.VENDOR_KEY_UID, AttributeType.UNIQUE_ID)
                 .flatMap(type -> having(type, uid))
                 .filter(part -> recordOf(part.handle()).isEmpty()
@@ -441,12 +441,27 @@ public final class TokenKeys {
 
     private VersionConstraints ownConstraintsOf(ObjectHandle object) {
         StateRecord record = state.lifecycles().states().of(object);
-        boolean awaitsDeletion = deletionOf(object).isPresent()
-                && !record.holds().contains(KeyHold.DELETION)
-                && attributesOf(object).objectClass().map(ObjectClass::isKey).orElse(true);
-        return awaitsDeletion
+        boolean awaitsDeletion =
+                deletionOf(object).isPresent() && !record.holds().contains(KeyHold.DELETION) && mayBeKey(object);
+        VersionConstraints own = awaitsDeletion
                 ? record.constraints().ofVersion().awaitingDeletion()
                 : record.constraints().ofVersion();
+        return hasValue(object) || !mayBeKey(object) ? own : own.deleted();
+    }
+
+    private boolean mayBeKey(ObjectHandle object) {
+        return attributesOf(object).objectClass().map(ObjectClass::isKey).orElse(true);
+    }
+
+    /** Whether the version of this part has its value. */
+    boolean hasValue(ObjectHandle part) {
+        return versions().versions().isEmpty()
+                || versions().of(mainOf(part)).map(VersionRecord::hasValue).orElse(true);
+    }
+
+    /** Whether PKCS#11 and KMIP know it as an object. They know no aliases, and no versions without a value. */
+    boolean isObject(Part part) {
+        return part.aliasOf().isEmpty() && hasValue(part.handle());
     }
 
     /** Ignores the constraints, and the dates of a key that is not readable. */
@@ -466,10 +481,11 @@ public final class TokenKeys {
                 && !state.lifecycles().states().of(object).validity().alwaysRevealsValue()) {
             return false;
         }
-        return ObjectRules.isFoundBy(attributes, wanted)
+        boolean isMatch = ObjectRules.isFoundBy(attributes, wanted)
                 || (VersionLabels.namesVersion(wanted)
                         && VersionLabels.matchesByName(
                                 attributes, versionOf(object).number(), wanted));
+        return isMatch && isObject(new Part(object, attributes));
     }
 
     /** Whether the object belongs to a staged or previous version. */

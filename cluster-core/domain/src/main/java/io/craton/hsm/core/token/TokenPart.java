@@ -5,6 +5,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.ConversionProgress;
 import io.craton.hsm.core.key.DeletedKeys;
 import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.PartLedger;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.ScheduledDeletion;
@@ -147,6 +148,7 @@ public record TokenPart(
                         DeviceLedger.EMPTY,
                         RequestLedger.EMPTY,
                         DeletedKeys.NONE,
+                        all.settings(),
                         ConversionProgress.NOT_BEGUN),
                 only(keys, token.usage().totals()),
                 EncryptionLedger.of(TreePMap.empty(), token.encryptions().floor()));
@@ -197,6 +199,7 @@ public record TokenPart(
                         DeviceLedger.EMPTY,
                         RequestLedger.EMPTY,
                         DeletedKeys.NONE,
+                        lifecycles.settings(),
                         ConversionProgress.NOT_BEGUN),
                 renumbered(totals, number),
                 encryptions);
@@ -214,6 +217,7 @@ public record TokenPart(
                 number.apply(it.series()),
                 it.number(),
                 it.stage(),
+                it.content(),
                 it.sinceMillis(),
                 it.schedule(),
                 it.lastNumber());
@@ -238,7 +242,11 @@ public record TokenPart(
         return token.withUsage(token.usage().withTotals(totals.minusAll(known)))
                 .withObjects(objects)
                 .withEncryptions(token.encryptions().atLeast(encryptions))
-                .withLifecycles(keys.with(keys.versions().withDeletionsOf(lifecycles.versions()))
+                .withLifecycles(keys.with(
+                                lifecycles.settings().equals(KeySettings.DEFAULT)
+                                        ? keys.settings()
+                                        : lifecycles.settings())
+                        .with(keys.versions().withDeletionsOf(lifecycles.versions()))
                         .with(keys.states()
                                 .plus(
                                         lifecycles.states().records(),

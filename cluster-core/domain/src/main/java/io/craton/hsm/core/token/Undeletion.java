@@ -22,7 +22,6 @@ import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.VersionLabels;
 import java.util.List;
 import java.util.Optional;
@@ -170,12 +169,10 @@ record Undeletion(KeyTransaction transaction) {
                 .filter(it -> it.stage() == Key.Stage.CURRENT)
                 .findFirst()
                 .orElseGet(others::getLast);
-        // An object without a value keeps the number of a secret's destroyed version.
+        // A version without a value keeps the number of a secret's destroyed version.
         Optional<VersionRecord> standIn =
                 others.stream().filter(it -> it.number() == own.number()).findFirst();
-        if (standIn.flatMap(it -> keys.part(it.key()))
-                        .filter(it -> !Placeholder.standsForValue(it.attributes()))
-                        .isPresent()
+        if (standIn.filter(VersionRecord::hasValue).isPresent()
                 || (standIn.isEmpty() && others.size() >= VersionLedger.MAX_VERSIONS)) {
             return Outcome.refused(standIn.isPresent() ? KeyRefusal.LABEL_IN_USE : KeyRefusal.TOO_MANY_VERSIONS);
         }
@@ -187,6 +184,7 @@ record Undeletion(KeyTransaction transaction) {
                 own.series(),
                 own.number(),
                 staysStaged ? Key.Stage.STAGED : Key.Stage.PREVIOUS,
+                own.content(),
                 own.sinceMillis(),
                 Optional.empty(),
                 own.number()));
@@ -199,6 +197,7 @@ record Undeletion(KeyTransaction transaction) {
                                         own.series(),
                                         own.number(),
                                         place.stage(),
+                                        own.content(),
                                         place.sinceMillis(),
                                         place.schedule(),
                                         place.lastNumber()))),

@@ -17,6 +17,7 @@ import io.craton.hsm.core.key.ConversionProgress;
 import io.craton.hsm.core.key.Deletion;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyLifecycles;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.key.RotationSchedule;
 import io.craton.hsm.core.key.ScheduledDeletion;
@@ -156,6 +157,7 @@ final class Samples {
                             ObjectHandle.ofToken(1),
                             2,
                             Key.Stage.CURRENT,
+                            Key.Content.VALUE,
                             1_000,
                             Optional.of(new RotationSchedule(2_000, 500, true, true, 3_000, Optional.empty())),
                             3)),
@@ -198,6 +200,7 @@ final class Samples {
                     List.of(OBJECT.handle()), new UserAndTime(new KeyUser("web", false), 1_000), 2_000, 30, 1)),
             new TokenEvent.ObjectsUndeleted(List.of(OBJECT.handle()), 2),
             new TokenEvent.DeletionsErased(List.of(OBJECT.handle()), true),
+            new TokenEvent.SettingsChanged(new KeySettings(3, true, 5, true)),
             new TokenEvent.CopyLinked(ObjectHandle.ofToken(7), OBJECT.handle(), List.of(ObjectHandle.ofToken(6))),
             new TokenEvent.OriginalReplaced(OBJECT.handle()),
             new TokenEvent.AuthorsRecorded(

@@ -114,6 +114,7 @@ record TokenHistory(TokenState state, PMap<Object, Long> epochs) {
                     TokenEvent.ObjectsDeleted _,
                     TokenEvent.ObjectsUndeleted _,
                     TokenEvent.DeletionsErased _,
+                    TokenEvent.SettingsChanged _,
                     TokenEvent.CopyLinked _,
                     TokenEvent.OriginalReplaced _,
                     TokenEvent.AuthorsRecorded _,

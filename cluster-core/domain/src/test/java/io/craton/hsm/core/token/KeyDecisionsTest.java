@@ -44,7 +44,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.core.usage.KeyUser;
@@ -631,44 +630,14 @@ final class KeyDecisionsTest {
     }
 
     @Test
-    void passesTheIdentityOfAKeyToNoOtherValue() {
-        Attributes value = privateKey("www");
-        Octets check = StableIdentity.importCheckOf(value).orElseThrow();
-        Attributes generated = privateKey("api").toBuilder()
-                .putText(AttributeType.UNIQUE_ID, "a".repeat(32))
-                .build();
-        create(generated);
-        ObjectHandle key = create(value.toBuilder()
+    void givesNoNewObjectTheIdentityOfAKey() {
+        ObjectHandle key = create(privateKey("www").toBuilder()
                 .putText(AttributeType.UNIQUE_ID, "b".repeat(32))
-                .put(AttributeType.VENDOR_IMPORT_CHECK, check)
                 .build());
-        Attributes imported = key(key).main().attributes();
-        Attributes other = part(ObjectClass.PRIVATE_KEY, "www", "planted")
-                .put(AttributeType.VENDOR_IMPORT_CHECK, check)
-                .build();
-        Object refused = refused(KeyRefusal.OTHER_IDENTITY);
 
-        assertThat(creation(placeholder(
-                        generated, StableIdentity.importCheckOf(generated).orElseThrow())))
-                .isEqualTo(refused);
-        assertThat(creation(placeholder(
-                        imported, StableIdentity.importCheckOf(other).orElseThrow())))
-                .isEqualTo(refused);
-
-        create(placeholder(imported, check));
-        change(key, new KeyChange.Destroy(true));
-        assertThat(creation(StableIdentity.inherited(other, imported))).isEqualTo(refused);
-        assertThat(creation(StableIdentity.inherited(value, imported))).isInstanceOf(Result.Objects.class);
-    }
-
-    private static Attributes placeholder(Attributes key, Octets check) {
-        Attributes marked = Placeholder.IMPORT.attributes("ec-p256 sign").toBuilder()
-                .put(ObjectClass.DATA)
-                .put(AttributeType.TOKEN, true)
-                .putText(AttributeType.LABEL, key.text(AttributeType.LABEL) + Placeholder.IMPORT_SUFFIX)
-                .put(AttributeType.VENDOR_IMPORT_CHECK, check)
-                .build();
-        return StableIdentity.inherited(marked, key);
+        assertThat(creation(StableIdentity.inherited(
+                        privateKey("other"), key(key).main().attributes())))
+                .isEqualTo(refused(KeyRefusal.OTHER_IDENTITY));
     }
 
     private static KeyChange edit(KeyEdit edit) {

@@ -37,9 +37,13 @@ public final class TokenOfRelease {
             listed.putLong(ancestor.value());
             key.put(AttributeType.VENDOR_COPY_OF, Octets.copyOf(listed.array()));
         }
+        return store(key.build());
+    }
+
+    public ObjectHandle store(Attributes object) {
         TokenKeys keys = keys();
         List<StoredObject> stored =
-                keys.numbered(List.of(PlainObjects.of(keys.state().objectCounter() + 1, key.build())));
+                keys.numbered(List.of(PlainObjects.of(keys.state().objectCounter() + 1, object)));
         evolve(new TokenEvent.ObjectsCreated(Optional.empty(), stored, TokenBuilder.BY));
         return stored.getFirst().handle();
     }

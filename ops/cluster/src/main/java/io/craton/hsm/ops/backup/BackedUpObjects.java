@@ -126,10 +126,12 @@ record BackedUpObjects(
      *
      * @throws CorruptRecordException if the key is invalid, or claims the public key of another one
      */
-    void checkKey(StoredObject saved) {
+    void checkKey(StoredObject saved, boolean hasValue) {
         Attributes key = checked(saved);
         ObjectClass objectClass = key.objectClass().orElseThrow();
-        if (!objectClass.isKey()) {
+        Check.that(
+                saved.material().isPresent() == (hasValue && objectClass.holdsKeyMaterial()), "an inconsistent object");
+        if (!objectClass.isKey() || !hasValue) {
             return;
         }
         Outcome<Attributes> facts = objectClass == ObjectClass.SECRET_KEY
@@ -169,7 +171,7 @@ record BackedUpObjects(
                                 .orElse(uniqueId)
                                 .equals(uniqueId)
                         && ObjectRules.isWellFormed(attributes)
-                        && saved.material().isPresent() == objectClass.holdsKeyMaterial(),
+                        && (saved.material().isEmpty() || objectClass.holdsKeyMaterial()),
                 "an inconsistent object");
         return attributes;
     }

@@ -12,6 +12,7 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.WrappedSecret;
@@ -195,7 +196,14 @@ public record TokenBackups(
                     key,
                     objects,
                     0,
-                    objects::checkKey,
+                    part -> part.objects()
+                            .forEach(it -> objects.checkKey(
+                                    it,
+                                    part.lifecycles()
+                                            .versions()
+                                            .of(it.handle())
+                                            .map(VersionRecord::hasValue)
+                                            .orElse(true))),
                     _ -> true,
                     total -> counter(Step.CHECKING, total, progress));
         }
@@ -272,7 +280,7 @@ public record TokenBackups(
 
     /**
      * @param base the object counter of the slot before the restore
-     * @param check receives each object as it is in the file
+     * @param check receives each part as it is in the file
      * @param next receives each part in its stored form; returns false to stop
      */
     private TokenManifest read(
@@ -280,7 +288,7 @@ public record TokenBackups(
             TokenBackupKey key,
             BackedUpObjects objects,
             long base,
-            Consumer<StoredObject> check,
+            Consumer<TokenPart> check,
             Predicate<TokenPart> next,
             IntFunction<IntConsumer> counters)
             throws BackupException {
@@ -298,7 +306,7 @@ public record TokenBackups(
             BitSet seen = new BitSet();
             for (Optional<byte[]> record = reader.next(); record.isPresent(); record = reader.next()) {
                 TokenPart saved = RestoreRecords.decode(record.get());
-                saved.objects().forEach(check);
+                check.accept(saved);
                 TokenPart part = saved.renumbered(number)
                         .withObjects(it -> objects.fromBackup(it, number, custodian.isInApprovedMode()));
                 for (StoredObject object : saved.objects()) {

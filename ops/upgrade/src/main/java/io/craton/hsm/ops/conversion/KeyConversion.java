@@ -5,6 +5,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.ConversionProgress;
 import io.craton.hsm.core.key.Overlap;
 import io.craton.hsm.core.key.RotationSchedule;
+import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.DuplicatedKeys;
 import io.craton.hsm.core.lifecycle.KeyCopies;
 import io.craton.hsm.core.object.AttributeType;
@@ -89,12 +90,13 @@ public final class KeyConversion implements TokenConversion {
                 .iterator();
         List<TokenEvent> events = new ArrayList<>();
         List<StoredObject> written = new ArrayList<>();
+        StandInConversion standIns = new StandInConversion(keys);
         ObjectHandle reached = progress.reached();
         long bytes = 0;
         for (int read = 0;
                 rest.hasNext()
                         && read < MAX_READ
-                        && events.size() + written.size() < MAX_WRITTEN
+                        && events.size() + standIns.events().size() + written.size() < MAX_WRITTEN
                         && bytes < MAX_WRITTEN_BYTES;
                 read++) {
             StoredObject object = rest.next();
@@ -102,17 +104,21 @@ public final class KeyConversion implements TokenConversion {
             if (object.isPrivate() == arePrivate) {
                 Attributes attributes = keys.reader().read(object).orElseThrow();
                 Optional<TokenEvent> link = link(reached, attributes);
-                StoredObject converted = link.isPresent()
-                        ? keys.reader().withAttributes(object, KeyCopies.unlinked(attributes))
-                        : keys.reader().indexed(object);
-                if (link.isPresent() || !converted.terms().equals(object.terms())) {
-                    written.add(converted);
-                    bytes += converted.bytes();
-                }
+                Optional<StoredObject> converted = standIns.convert(
+                                reached, link.isPresent() ? KeyCopies.unlinked(attributes) : attributes)
+                        .map(it -> it.equals(attributes)
+                                ? keys.reader().indexed(object)
+                                : keys.reader().withAttributes(object, it))
+                        .filter(it -> !it.attributes().equals(object.attributes())
+                                || !it.terms().equals(object.terms()));
+                converted.ifPresent(written::add);
+                bytes += converted.map(StoredObject::bytes).orElse(0);
                 link.ifPresent(events::add);
                 authoredSchedule(state, reached).ifPresent(events::add);
+                indexedExpiry(state, reached).ifPresent(events::add);
             }
         }
+        events.addAll(standIns.events());
         events.add(new TokenEvent.Converted(advanced(progress, reached, rest.hasNext()), List.copyOf(written)));
         return events;
     }
@@ -149,6 +155,15 @@ public final class KeyConversion implements TokenConversion {
                                 Optional.of(new KeyUser("", true))))
                         .map(it -> new TokenEvent.KeyRotated(
                                 List.of(), List.of(version.with(Optional.of(it))), Optional.empty())));
+    }
+
+    /** Version 1.0.0 kept expired values, and had no index of them. */
+    private static Optional<TokenEvent> indexedExpiry(TokenState state, ObjectHandle key) {
+        Constraints constraints = state.lifecycles().states().of(key).constraints();
+        return constraints
+                .valueExpiry()
+                .map(_ -> new TokenEvent.ConstraintsChanged(
+                        List.of(new TokenEvent.ConstraintsChanged.Entry(key, constraints)), false));
     }
 
     /** @param originals by the position of the stage */

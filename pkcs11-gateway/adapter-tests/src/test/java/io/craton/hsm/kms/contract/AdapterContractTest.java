@@ -7,6 +7,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.lifecycle.KeyState;
@@ -154,8 +155,8 @@ class AdapterContractTest {
 
         assertThat(client.createMalformed(free)).isNotEmpty().allSatisfy(AdapterContractTest::assertRefused);
         assertRefused(client.create(free, KeyKind.UNKNOWN));
-        for (String bad :
-                List.of("x".repeat(241), "x.v1", "x\u202e", NameRules.SECRET_DEFAULTS, NameRules.WRAPPING_KEY)) {
+        for (String bad : List.of(
+                "x".repeat(241), "x.v1", "x\u202e", KeySettings.Name.SECRET_DEFAULTS.text(), NameRules.WRAPPING_KEY)) {
             assertRefused(client.create(bad, KeyKind.AES));
             assertRefused(client.putSecret(bad, "x", 0));
         }

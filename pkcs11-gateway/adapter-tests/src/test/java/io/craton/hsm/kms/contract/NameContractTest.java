@@ -10,12 +10,12 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.KeySpec;
-import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.token.ObjectCreator;
@@ -166,10 +166,9 @@ class NameContractTest {
         }
         vault.create(name, KeyKind.AES).value();
         vault.rotate(name, 1).value();
-        Attributes alias = Placeholder.ALIAS.attributes(
-                fixture.keys().find(KeySelector.name(name)).uid());
 
-        assertTaken(() -> createData(alias));
+        assertThatThrownBy(() -> fixture.keys().namedKeys().alias(name, KeyTarget.of(KeySelector.name(name))))
+                .hasMessageContaining("already has");
         assertTaken(() -> createData(Attributes.NONE));
     }
 
@@ -271,7 +270,7 @@ class NameContractTest {
 
     @Test
     void reachesNoSettingThroughAnotherSpelling() {
-        String setting = NameRules.SECRET_DEFAULTS.toUpperCase(Locale.ROOT);
+        String setting = KeySettings.Name.SECRET_DEFAULTS.text().toUpperCase(Locale.ROOT);
         fixture.keys().secrets().configureDefaults(List.of());
 
         assertThat(azure.putSecret(setting, "value", 0).status()).isEqualTo(Status.REFUSED);

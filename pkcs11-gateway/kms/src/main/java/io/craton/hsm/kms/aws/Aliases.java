@@ -4,11 +4,8 @@ import io.craton.hsm.core.aws.AwsAlias;
 import io.craton.hsm.core.aws.AwsRefusal;
 import io.craton.hsm.core.aws.AwsRequirement;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
-import io.craton.hsm.core.key.KeyCreation;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.keys.transfer.DeferredImport;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations on aliases. {@code alias/NAME} is the key or the {@link Placeholder} named NAME, so an alias cannot hide
+ * The operations on aliases. {@code alias/NAME} is the key or the alias named NAME, so an alias cannot hide
  * a key, and the grants on NAME decide who may see and change it.
  */
 final class Aliases {
@@ -53,13 +50,7 @@ final class Aliases {
         String name = name(request.aliasName());
         call.creating(
                 name,
-                () -> target(call, request)
-                        .send(key -> call.keys()
-                                .secrets()
-                                .createPlaceholder(
-                                        name,
-                                        Placeholder.ALIAS.attributes(""),
-                                        KeyCreation.DEFAULT.basedOn(CreationBasis.Relation.ALIAS, key))));
+                () -> target(call, request).send(key -> call.keys().namedKeys().alias(name, key)));
     }
 
     static void update(AwsCall call, Assign request) {
@@ -94,8 +85,8 @@ final class Aliases {
     /** A name that somebody has chosen for a key is listed as its alias. */
     private static Optional<Entry> entry(AwsCall call, Key object) {
         Optional<AwsKey> key = AwsKey.of(object);
-        Optional<String> uid = Placeholder.ALIAS.subject(object.main().attributes());
-        String name = key.filter(AwsKey::isPendingImport).map(AwsKey::id).orElseGet(object::name);
+        Optional<String> uid = object.main().aliasOf();
+        String name = object.name();
         if (uid.isEmpty() && (key.isEmpty() || RANDOM_NAME.matcher(name).find())) {
             return Optional.empty();
         }

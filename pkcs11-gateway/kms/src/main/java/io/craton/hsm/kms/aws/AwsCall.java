@@ -14,7 +14,6 @@ import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.mechanism.Operation;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.use.KeyOperations;
@@ -176,7 +175,7 @@ final class AwsCall implements AutoCloseable {
     private AwsKey withAlias(String alias) {
         String name = alias.substring(ALIAS.length());
         Key named = object(name).orElseThrow(() -> missing(name));
-        Optional<String> target = Placeholder.ALIAS.subject(named.main().attributes());
+        Optional<String> target = named.main().aliasOf();
         if (target.isPresent() && named.state() == KeyState.DISABLED) {
             throw AwsError.DISABLED.because("The alias is disabled.");
         }

@@ -140,9 +140,6 @@ enum AwsError {
                         "The key was not created with the Origin EXTERNAL, or an operator has rotated it.");
             case OVERTAKEN -> THROTTLING.because("Other requests keep changing the key material. Try again.");
             case SCHEDULED -> INVALID_STATE.because("The key already has a rotation schedule.");
-            case ROTATED ->
-                INVALID_STATE.because(
-                        "The key has had several values, and could not get their versions back. Disable it, or schedule its deletion.");
         };
     }
 

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * A key in the terms of the KMS API.
  *
  * @param id the permanent name of the key, or else its present one
- * @param key its placeholder while it waits for its import
  * @param usages not empty; only other interfaces make keys with several
  * @param version the one that an ARN names, or {@link KeyOperations#CURRENT}
  */
@@ -105,7 +104,7 @@ record AwsKey(String id, Key key, AwsKeySpec spec, List<Usage> usages, int versi
     }
 
     boolean isPendingImport() {
-        return !key.main().isKey();
+        return !key.current().hasValue();
     }
 
     Origin origin() {

@@ -1,5 +1,6 @@
 package io.craton.hsm.kms.aws;
 
+import io.craton.hsm.core.aws.AwsRefusal;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.mechanism.Operation;
@@ -176,6 +177,10 @@ final class Ciphers {
         if (isSameKey && !hasVersion) {
             throw AwsError.INVALID_CIPHERTEXT.because("The ciphertext names version " + header.version()
                     + " of the key, which was destroyed or never existed.");
+        }
+        if (isSameKey
+                && !cipher.key().key().version(header.version()).orElseThrow().hasValue()) {
+            throw AwsError.of(AwsRefusal.PENDING_IMPORT);
         }
         boolean isTried = hasVersion && (isSameKey || call.withUid(uid).isEmpty());
         List<Integer> versions = isTried ? List.of(header.version()) : List.of();

@@ -171,34 +171,21 @@ final class Imports {
                 .map(it -> AwsMaterial.withId(it).orElseThrow(() -> AwsError.of(AwsRefusal.NO_SUCH_MATERIAL)));
     }
 
+    /** As at AWS, this also succeeds for a key without material. A staged value leaves nothing behind. */
     static AwsMessage withdraw(AwsCall call, Material request) {
         ManagedKey external = external(call, request.keyId());
         Optional<AwsMaterial> named = material(request.keyMaterialId());
-        ManagedKey key = named.map(external::provided).orElse(external);
-        int version = named.map(AwsMaterial::version).orElse(1);
-        if (version == 1) {
-            AwsKey pending = withdrawn(key);
-            return new Material(call.arn(pending), pending.materialId(version));
-        }
-        String arn = key.provided(new AwsStagedMaterial(version))
-                .change(new KeyChange.OfVersions(List.of(version), new KeyChange.Destroy(false)))
-                .key()
-                .map(it -> call.arn(key.described(it)))
-                .orElseGet(() -> key.scope().arn(AwsCall.KEY + key.id().id()));
-        return new Material(arn, request.keyMaterialId());
-    }
-
-    /** As at AWS, this also succeeds for a key without material. */
-    private static AwsKey withdrawn(ManagedKey key) {
-        try {
-            return key.provided(AwsRequirement.WITH_MATERIAL, AwsRequirement.NOT_ROTATED)
-                    .changedBy(new DeferredImport(key.call().keys(), key.id().id())::withdraw);
-        } catch (Refusal refusal) {
-            if (!refusal.is(AwsRefusal.PENDING_IMPORT)) {
-                throw refusal;
-            }
-            return key.read();
-        }
+        int version = named.map(AwsMaterial::version).orElse(KeyChange.OfVersions.CURRENT);
+        AwsKey left = named.map(external::provided)
+                .orElse(external)
+                .changed(new KeyChange.Either(
+                        new AwsStagedMaterial(version),
+                        new KeyChange.OfVersions(List.of(version), new KeyChange.Destroy(false)),
+                        new KeyChange.OfVersions(List.of(version), new KeyChange.RemoveValue())));
+        return new Material(
+                call.arn(left),
+                left.materialId(
+                        named.isPresent() ? version : left.key().current().number()));
     }
 
     private static ImportToken token(byte[] encoded, AwsKey key) {

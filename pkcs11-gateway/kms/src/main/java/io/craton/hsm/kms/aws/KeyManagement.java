@@ -14,7 +14,6 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.StableIdentity;
-import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.kms.aws.AwsAlgorithm.Usage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,7 +134,7 @@ final class KeyManagement {
         // The key is created with all of them in one change, so a refusal leaves nothing.
         Optional.ofNullable(request.policy()).map(KeyPolicies::edit).ifPresent(texts::add);
         Supplier<Key> creation = () -> request.origin() == AwsKey.Origin.EXTERNAL
-                ? new DeferredImport(call.keys(), name).announce(spec.spec, usage.purpose, texts)
+                ? call.keys().namedKeys().announce(name, spec.spec, usage.purpose, texts)
                 : call.keys()
                         .generate(
                                 name,

@@ -53,7 +53,7 @@ record Page<T>(List<T> items, @Nullable String next) {
         ObjectHandle after = new ObjectHandle(position(wanted, FoundObjects.START.value()));
         int[] count = {0};
         KmsRequest.reserveResult(KmsRequest.PAGE_BYTES);
-        KeyScan<T> found = KeyScan.of(keys, KeyGroup.WITH_STAND_INS.brief(), "", after, limit, key -> {
+        KeyScan<T> found = KeyScan.of(keys, KeyGroup.WITH_VACANT.brief(), "", after, limit, key -> {
             KmsRequest.reserveResult(KmsRequest.PAGE_BYTES + (long) Math.min(limit, count[0]++) * ITEM_BYTES);
             return item.apply(key).stream();
         });

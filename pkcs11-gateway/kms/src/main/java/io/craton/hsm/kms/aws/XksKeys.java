@@ -155,6 +155,8 @@ final class XksKeys {
     }
 
     private static Key key(AwsCall call, String name) {
-        return call.object(name).filter(key -> key.main().isKey()).orElseThrow(() -> call.missing(name));
+        return call.object(name)
+                .filter(key -> key.main().isKey() && !key.isVacant())
+                .orElseThrow(() -> call.missing(name));
     }
 }

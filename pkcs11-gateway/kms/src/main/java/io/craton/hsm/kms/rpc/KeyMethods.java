@@ -15,7 +15,6 @@ import io.craton.hsm.core.key.Precondition;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.KeyState;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.secret.SecretStore;
 import io.craton.hsm.keys.certificate.KeyCertificates;
 import io.craton.hsm.keys.certificate.ParsedCertificate;
@@ -112,9 +111,7 @@ final class KeyMethods {
         KeyPage page = call.keys().page(request.getSearch(), after(request.getPageToken()), size);
         ListKeysResponse.Builder response =
                 ListKeysResponse.newBuilder().setNextPageToken(page.isLast() ? "" : KeyWording.handle(page.reached()));
-        page.keys().stream()
-                .filter(key -> !Placeholder.standsForKey(key.main().attributes()))
-                .forEach(key -> response.addKeys(KeyMessages.summary(call.keys(), key)));
+        page.keys().forEach(key -> response.addKeys(KeyMessages.summary(call.keys(), key)));
         return response.build();
     }
 

@@ -6,11 +6,9 @@ import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyExpectation;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeyTarget;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.use.KeyOperations;
@@ -40,11 +38,6 @@ record RpcCall(KeyService keys, SecretArrays arrays, long deadlineNanos, int bod
     /** Asks the token's leader. The label of an old version is refused, so that it never stands for the whole key. */
     Key find(String name, boolean isSecret) {
         Key key = keys.find(selector(name, isSecret));
-        if (Placeholder.standsForKey(key.main().attributes())) {
-            throw new Refusal(
-                    ProblemKind.NOT_FOUND,
-                    Wording.quote(name) + " is an alias or a pending import of the AWS API, and no key.");
-        }
         if (!key.name().equals(name)) {
             throw Refusal.conflict(Wording.quote(Printable.shortened(name))
                     + " is the label of one version. Give the name of the key, and the version separately.");
@@ -55,7 +48,7 @@ record RpcCall(KeyService keys, SecretArrays arrays, long deadlineNanos, int bod
     /** Makes a change of what {@link #find} would find. Only a refusal costs a read, which explains it. */
     <T> T change(String name, boolean isSecret, Function<KeyTarget, T> change) {
         try {
-            return change.apply(KeyTarget.of(selector(name, isSecret), new KeyExpectation.NoPlaceholder()));
+            return change.apply(KeyTarget.of(selector(name, isSecret)));
         } catch (Refusal refusal) {
             if (refusal.is(KeyRefusal.NO_SUCH_KEY)) {
                 find(name, isSecret);

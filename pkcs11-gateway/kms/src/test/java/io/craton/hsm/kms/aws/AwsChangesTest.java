@@ -96,7 +96,7 @@ class AwsChangesTest {
                 .containsOnly(OK);
         assertThat(outcomes(atOnce(i -> i % 2 == 1 ? client.on("k", "DeleteImportedKeyMaterial") : tag(i))))
                 .containsOnly(OK);
-        assertThat(names()).containsExactlyInAnyOrder("k.import", "k.import-oaep-2048");
+        assertThat(names()).containsExactlyInAnyOrder("k", "k.import-oaep-2048");
         client.send(first).ok();
         assertThat(outcomes(atOnce(_ -> client.send(second)))).containsOnly(OK);
 
@@ -165,14 +165,12 @@ class AwsChangesTest {
         client.send(value).ok();
         fixture.loggedInOperator().rename(client.stored("k"), "orders");
 
-        client.as("shop", "slot=0 label=orders*" + AwsClient.ALL_RIGHTS)
-                .on("orders", "DeleteImportedKeyMaterial")
-                .fails("AccessDenied");
         assertThat(client.on("orders", "DeleteImportedKeyMaterial").text("KeyId"))
                 .isEqualTo(ARN + "key/k");
 
         client.send(value).ok();
         client.encrypt("k").ok();
+        assertThat(client.stored("k").name()).isEqualTo("orders");
     }
 
     @Test
@@ -253,7 +251,9 @@ class AwsChangesTest {
     }
 
     private List<String> names() {
-        return fixture.keys().list("").keys().stream().map(Key::name).toList();
+        return fixture.loggedInOperator().list("").keys().stream()
+                .map(Key::name)
+                .toList();
     }
 
     private long commitsOf(Runnable request) {

@@ -133,7 +133,7 @@ public record AwsClient(KmsFixture fixture, String application, String region, D
     }
 
     public Key stored(String name) {
-        return fixture.keys().find(KeySelector.name(name));
+        return fixture.keys().find(new KeySelector.WithPermanentName(name));
     }
 
     void disableAsOperator(String name) {

@@ -8,24 +8,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Sha256;
 import io.craton.hsm.core.fault.Refusal;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
-import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
-import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.Placeholder;
-import io.craton.hsm.core.object.StableIdentity;
-import io.craton.hsm.core.secret.Secret;
-import io.craton.hsm.crypto.seal.KeyFingerprint;
+import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.token.TokenObject;
-import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.use.KeyEstablishment;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.aws.AwsClient.Reply;
@@ -45,6 +41,7 @@ import java.util.function.Function;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class AwsImportTest {
@@ -56,33 +53,69 @@ class AwsImportTest {
 
     @Test
     void doesNotReviveACompromisedKeyByASecondImport() throws GeneralSecurityException {
-        importValue(announce(client, "k", "", OAEP), VALUE).ok();
-        fixture.operatorKeys().states().set(client.stored("k"), KeyState.COMPROMISED, "Leaked");
-        client.on("k", "DisableKey").ok();
-
-        client.on("k", "DeleteImportedKeyMaterial").fails("KMSInvalidState", "compromised");
-    }
-
-    /** A PKCS#11 application can take the steps of a withdrawal one by one. */
-    @Test
-    void doesNotReviveAKeyThatWasCompromisedAfterItsPlaceholderWasCreated() throws GeneralSecurityException {
         Reply parameters = announce(client, "k", "", OAEP);
         importValue(parameters, VALUE).ok();
-        Key key = client.stored("k");
-        createPlaceholder(key);
-        fixture.operatorKeys().states().set(key, KeyState.COMPROMISED, "Leaked");
+        fixture.operatorKeys().states().set(client.stored("k"), KeyState.COMPROMISED, "Leaked");
 
-        fixture.keys().destroy(key, true);
+        client.on("k", "DeleteImportedKeyMaterial").ok();
+        importValue(parameters, VALUE).ok();
 
-        importValue(parameters, VALUE).fails("NotFound");
+        assertThat(client.stored("k").state()).isEqualTo(KeyState.COMPROMISED);
+        client.encrypt("k").fails("KMSInvalidState");
     }
 
     @Test
-    void passesTheIdentityOfARestrictedKeyToNoPlaceholder() throws GeneralSecurityException {
-        importValue(announce(client, "k", "", OAEP), VALUE).ok();
-        Key key = fixture.keys().edit(client.stored("k"), List.of(new KeyEdit.Expires(KeyEdit.MAX_MILLIS)));
+    void enablesAKeyThatItsApplicationHadDisabled() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        importValue(parameters, VALUE).ok();
+        client.on("k", "DisableKey").ok();
 
-        assertThatThrownBy(() -> createPlaceholder(key)).hasMessage(KeyRefusal.RESTRICTION_LOST.text());
+        client.on("k", "DeleteImportedKeyMaterial").ok();
+        importValue(parameters, VALUE).ok();
+
+        assertThat(client.state("k")).isEqualTo("Enabled");
+    }
+
+    @Test
+    void showsOtherInterfacesNoAliasAndNoKeyWithoutItsValue() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        client.alias("CreateAlias", "k-alias", "k").ok();
+        assertThat(objectsLabelled("k")).isEmpty();
+        assertThat(objectsLabelled("k-alias")).isEmpty();
+        assertThat(fixture.keys().list("").keys()).extracting(Key::name).containsExactly("k.import-oaep-2048");
+
+        importValue(parameters, VALUE).ok();
+        List<ObjectHandle> imported = objectsLabelled("k");
+        assertThat(imported).hasSize(1);
+        client.on("k", "DeleteImportedKeyMaterial").ok();
+
+        assertThat(objectsLabelled("k")).isEmpty();
+        assertThat(fixture.keys().lookUp(KeySelector.name("k"))).isEmpty();
+        assertThatThrownBy(() -> fixture.keys()
+                        .token()
+                        .inSession(session ->
+                                new HsmRequest.CopyObject(session, imported.getFirst(), Template.of(Attributes.NONE))))
+                .isInstanceOf(Refusal.class);
+        importValue(parameters, VALUE).ok();
+        assertThat(objectsLabelled("k")).isEqualTo(imported);
+    }
+
+    private List<ObjectHandle> objectsLabelled(String label) {
+        return fixture.keys()
+                .token()
+                .find(Attributes.builder().putText(AttributeType.LABEL, label).build());
+    }
+
+    private Key pending(String name) {
+        return fixture.keys().find(new KeySelector.WithPermanentName(name));
+    }
+
+    @Test
+    void givesNoFirstValueToAKeyThatNeedsApproval() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        fixture.loggedInOperator().edit(pending("k"), List.of(new KeyEdit.ApprovalRequired(true)));
+
+        importValue(parameters, VALUE).fails("KMSInvalidState");
     }
 
     @Test
@@ -90,9 +123,7 @@ class AwsImportTest {
         List<byte[]> values = withEqualCheckValues();
         Reply parameters = announce(client, "k", "", OAEP);
         importValue(parameters, values.getFirst()).ok();
-        Key key = client.stored("k");
-        assertThatThrownBy(() -> createPlaceholder(key, Optional.empty())).hasMessage(KeyRefusal.OTHER_IDENTITY.text());
-        new DeferredImport(fixture.keys(), "k").withdraw(KeyTarget.of(key));
+        client.on("k", "DeleteImportedKeyMaterial").ok();
 
         importValue(parameters, values.getLast()).fails("IncorrectKeyMaterial");
 
@@ -109,24 +140,6 @@ class AwsImportTest {
                 return List.of(other, value);
             }
         }
-    }
-
-    private void createPlaceholder(Key key) {
-        try (Secret value = fixture.keys().secretMemory().take(VALUE.clone())) {
-            createPlaceholder(key, Optional.of(KeyFingerprint.of(value)));
-        }
-    }
-
-    private void createPlaceholder(Key key, Optional<Octets> fingerprint) {
-        Attributes main = key.main().attributes();
-        Attributes placeholder = Placeholder.IMPORT.attributes("aes-256 encrypt").toBuilder()
-                .put(
-                        AttributeType.VENDOR_IMPORT_CHECK,
-                        StableIdentity.importCheckOf(main, fingerprint).orElseThrow())
-                .build();
-        fixture.keys()
-                .secrets()
-                .createPlaceholder("k.import", StableIdentity.inherited(placeholder, main), KeyCreation.DEFAULT);
     }
 
     @Test
@@ -157,8 +170,9 @@ class AwsImportTest {
     }
 
     @Test
-    void keepsTheMaterialOfAKeyWithAUsageLimit() throws GeneralSecurityException {
-        importValue(announce(client, "k", "", OAEP), VALUE).ok();
+    void keepsTheUsageLimitOfAKeyThroughASecondImport() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        importValue(parameters, VALUE).ok();
         Optional<Long> none = Optional.empty();
         fixture.loggedInOperator()
                 .limits()
@@ -166,7 +180,12 @@ class AwsImportTest {
                         TokenObject.of(client.stored("k").main()),
                         new LimitChange.SetLimits(LimitedOperation.ENCRYPT, Optional.of(1L), none, none, none));
 
-        client.on("k", "DeleteImportedKeyMaterial").fails("KMSInvalidState", "usage limits");
+        client.encrypt("k").ok();
+
+        client.on("k", "DeleteImportedKeyMaterial").ok();
+        importValue(parameters, VALUE).ok();
+
+        client.encrypt("k").fails("KMSInvalidState");
     }
 
     @Test
@@ -200,20 +219,6 @@ class AwsImportTest {
     }
 
     @Test
-    void deletesTheMaterialOfAKeyThatHidesAPlaceholder() throws GeneralSecurityException {
-        Reply parameters = announce(client, "k", "", OAEP);
-        importValue(parameters, VALUE).ok();
-        createPlaceholder(client.stored("k"));
-        byte[] blob = client.encrypt("k").bytes("CiphertextBlob");
-
-        client.on("k", "DeleteImportedKeyMaterial").ok();
-        importValue(parameters, VALUE).ok();
-
-        assertThat(client.decrypt(blob).bytes("Plaintext")).isEqualTo(DATA);
-        assertThat(new DeferredImport(fixture.keys(), "k").placeholder()).isEmpty();
-    }
-
-    @Test
     void importsAnEcKeyUnderPlainOaep() throws GeneralSecurityException {
         Reply parameters = announce(client, "k", "'KeySpec':'ECC_NIST_P256','KeyUsage':'SIGN_VERIFY',", OAEP);
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -224,6 +229,16 @@ class AwsImportTest {
 
         assertThat(client.on("k", "GetPublicKey").bytes("PublicKey"))
                 .isEqualTo(pair.getPublic().getEncoded());
+
+        List<ObjectHandle> parts = objectsLabelled("k");
+        client.on("k", "DeleteImportedKeyMaterial").ok();
+        assertThat(objectsLabelled("k")).isEmpty();
+        importValue(parameters, generator.generateKeyPair().getPrivate().getEncoded())
+                .fails("IncorrectKeyMaterial");
+        importValue(parameters, pair.getPrivate().getEncoded()).ok();
+        assertThat(objectsLabelled("k")).hasSize(2).isEqualTo(parts);
+        client.verify("k", "ECDSA_SHA_256", client.sign("k", "ECDSA_SHA_256").bytes("Signature"))
+                .ok();
     }
 
     @Test
@@ -246,7 +261,7 @@ class AwsImportTest {
         client.verify("k", "ECDSA_SHA_384", client.sign("k", "ECDSA_SHA_384").bytes("Signature"))
                 .ok();
         client.disableAsOperator("k");
-        client.on("k", "DeleteImportedKeyMaterial").fails("KMSInvalidState");
+        client.on("k", "DeleteImportedKeyMaterial").fails("Disabled", "operator");
     }
 
     @Test
@@ -255,7 +270,9 @@ class AwsImportTest {
         weak.named("k", "'Origin':'EXTERNAL',").ok();
 
         prepare(weak, "k", OAEP).fails("AccessDenied");
-        assertThat(fixture.keys().list("").keys()).extracting(Key::name).containsExactly("k.import");
+        assertThat(fixture.loggedInOperator().list("").keys())
+                .extracting(Key::name)
+                .containsExactly("k");
 
         Reply parameters = prepare(client, "k", OAEP);
         send(weak, parameters, AwsCryptographyTest.oaep(parameters, VALUE)).fails("AccessDenied");
@@ -263,17 +280,17 @@ class AwsImportTest {
     }
 
     @Test
-    void leavesNoPlaceholderBesideAKeyThatCannotBeDestroyed() throws GeneralSecurityException {
+    void keepsTheMaterialOfAProtectedKey() throws GeneralSecurityException {
         importValue(announce(client, "k", "", OAEP), VALUE).ok();
         fixture.keys().edit(client.stored("k"), List.of(new KeyEdit.DeletionProtection(true)));
 
         client.on("k", "DeleteImportedKeyMaterial").fails("KMSInvalidState");
 
-        assertThat(new DeferredImport(fixture.keys(), "k").placeholder()).isEmpty();
+        client.encrypt("k").ok();
     }
 
     @Test
-    void stopsUsingExpiredMaterialUntilItIsImportedAgain() throws GeneralSecurityException {
+    void erasesExpiredMaterialUntilItIsImportedAgain() throws GeneralSecurityException {
         Reply parameters = announce(client, "k", "", OAEP);
         String fields = "'KeyId':'k','ImportToken':'%s','EncryptedKeyMaterial':'%s',%s";
         String token = parameters.text("ImportToken");
@@ -292,7 +309,8 @@ class AwsImportTest {
         fixture.keys().edit(client.stored("k"), List.of(new KeyEdit.SoftDeletionAt(1)));
         client.decrypt(blob).fails("KMSInvalidState");
         assertThat(client.state("k")).isEqualTo("PendingImport");
-
+        Awaitility.await().until(() -> pending("k").current().content() == Key.Content.REMOVED);
+        importValue(parameters, new byte[32]).fails("IncorrectKeyMaterial");
         importValue(parameters, VALUE).ok();
         assertThat(client.decrypt(blob).bytes("Plaintext")).isEqualTo(DATA);
         client.call("DeleteImportedKeyMaterial", "'KeyId':'k','KeyMaterialId':'other'")
@@ -365,7 +383,15 @@ class AwsImportTest {
         assertThat(client.on("k", "DescribeKey").text("ValidTo")).isEqualTo("4000000000");
         importWith(parameters, VALUE, "'ValidTo':4000000000,'KeyMaterialId':'" + second + "'")
                 .fails("IncorrectKeyMaterial");
-        client.call("DeleteImportedKeyMaterial", delete, first).fails("KMSInvalidState", "several values");
+        client.call("DeleteImportedKeyMaterial", delete, first).ok();
+        client.decrypt(blob).fails("KMSInvalidState");
+        assertThat(client.on("k", "DeleteImportedKeyMaterial").text("KeyMaterialId"))
+                .isEqualTo(second);
+        assertThat(client.state("k")).isEqualTo("PendingImport");
+        assertThat(importValue(parameters, value).text("KeyMaterialId")).isEqualTo(second);
+        assertThat(importValue(parameters, VALUE).text("KeyMaterialId")).isEqualTo(first);
+        assertThat(client.decrypt(blob).bytes("Plaintext")).isEqualTo(DATA);
+        assertThat(client.encrypt("k").text("KeyMaterialId")).isEqualTo(second);
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.craton.hsm.kms.azure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
@@ -134,6 +134,7 @@ class AzureSecretsTest {
 
         vault.post("secret/config", "{'cas_required':true}").isEmpty();
         client.send("PUT /secrets/a", "{'value':'x'}").isError(400, "current version");
-        client.send("DELETE /secrets/" + NameRules.SECRET_DEFAULTS).isError(404, "SecretNotFound");
+        client.send("DELETE /secrets/" + KeySettings.Name.SECRET_DEFAULTS.text())
+                .isError(404, "SecretNotFound");
     }
 }

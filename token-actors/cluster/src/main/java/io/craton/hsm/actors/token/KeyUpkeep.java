@@ -10,11 +10,12 @@ import io.craton.hsm.core.token.TokenConversion;
 import io.craton.hsm.core.token.TokenDeletions;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
+import io.craton.hsm.core.token.ValueDecisions;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a token's leader does with its keys unasked: it converts those of version 1.0.0, and erases deleted ones. Not thread-safe. */
+/** What a token's leader does with its keys unasked: it converts those of version 1.0.0, and erases deleted and expired ones. Not thread-safe. */
 final class KeyUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(KeyUpkeep.class);
 
@@ -70,8 +71,12 @@ final class KeyUpkeep {
     }
 
     private Decision<TokenEvent> due(TokenState state) {
-        return state.deletion().isPresent()
-                ? TokenDeletions.eraseDue(state, clock.get())
-                : DeletionDecisions.eraseDue(state, clock.get());
+        if (state.deletion().isPresent()) {
+            return TokenDeletions.eraseDue(state, clock.get());
+        }
+        Decision<TokenEvent> erasure = DeletionDecisions.eraseDue(state, clock.get());
+        return erasure.equals(Decision.unchanged())
+                ? new ValueDecisions(vault.keys(state)).removeExpired(clock.get())
+                : erasure;
     }
 }

@@ -11,6 +11,7 @@ import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.memory.TokenFootprint;
 import io.craton.hsm.core.table.RecordSnapshot;
 import io.craton.hsm.core.token.RestoreStep;
+import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenPart;
 import io.craton.hsm.core.token.TokenState;
@@ -113,6 +114,12 @@ final class TokenSnapshots implements SnapshotAdapter<TokenState>, AutoCloseable
                     TokenEvent.Restoring(var _, RestoreStep.Cancel _) ->
                 !before.stored().isEmpty();
             case TokenEvent.DeletionsErased it -> it.isUrgent();
+            case TokenEvent.KeyRotated it ->
+                it.versions().stream()
+                        .anyMatch(version -> !version.hasValue()
+                                && before.outline(version.key())
+                                        .flatMap(StoredObject::material)
+                                        .isPresent());
             case TokenEvent.UnattendedChanged it -> it.change() instanceof UnattendedChange.Disabled;
             case TokenEvent.Resealed it -> it.isEmpty();
             case TokenEvent _ -> false;

@@ -82,6 +82,7 @@ import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.NamePage;
@@ -589,7 +590,6 @@ public final class MessageRegistry {
             new Entry(1343, ModeRefusal.class),
             new Entry(1344, KeyChange.OfOlderVersions.class),
             new Entry(1345, KeyChange.RequireAbsent.class),
-            new Entry(1346, KeyExpectation.NoPlaceholder.class),
             new Entry(1347, KeyExpectation.Uid.class),
             new Entry(1348, KeyExpectation.HasVersion.class),
             new Entry(1349, KeyExpectation.CurrentVersion.class),
@@ -612,8 +612,6 @@ public final class MessageRegistry {
             new Entry(1364, AwsMaterial.class),
             new Entry(1365, AwsStagedMaterial.class),
             new Entry(1366, SameMaterial.class),
-            new Entry(1367, CreationBasis.class),
-            new Entry(1368, CreationBasis.Relation.class),
             new Entry(1369, KeyChange.Either.class),
             new Entry(1370, KeyChange.AssignAlias.class),
             new Entry(1371, KeyEdit.AddAwsGrant.class),
@@ -660,7 +658,19 @@ public final class MessageRegistry {
             new Entry(1616, TokenDeletion.class),
             new Entry(1617, TokenDeletion.FormerGrant.class),
             new Entry(1618, TokenDeletion.FormerRule.class),
-            new Entry(1619, DeletedToken.class));
+            new Entry(1619, DeletedToken.class),
+            new Entry(1620, Key.Content.class),
+            new Entry(1621, CreationBasis.AliasOf.class),
+            new Entry(1622, CreationBasis.Announced.class),
+            new Entry(1623, CreationBasis.ValueOf.class),
+            new Entry(1624, KeyChange.RemoveValue.class),
+            new Entry(1625, KeyChange.RequireUpsert.class),
+            new Entry(1626, KeySettings.class),
+            new Entry(1627, KeySettings.OfSecrets.class),
+            new Entry(1628, KeySettings.OfUpsert.class),
+            new Entry(1629, KeyCommand.Configure.class),
+            new Entry(1630, KeyQuestion.ReadSettings.class),
+            new Entry(1631, KeyQuestion.SettingsRead.class));
 
     private static final MessageRegistry STANDARD = new MessageRegistry(Stream.of(
                     VALUES,

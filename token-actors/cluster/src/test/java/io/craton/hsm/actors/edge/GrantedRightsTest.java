@@ -21,7 +21,6 @@ import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
-import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -259,22 +258,6 @@ class GrantedRightsTest {
 
         app.assertDenied(generate(session, hidden("@other.v2")), Fault.ACTION_PROHIBITED, Denial.NAME_IN_USE);
         done(app.ask(generate(session, hidden("@other.west.v2"))));
-    }
-
-    @Test
-    void takesTheLabelOfASettingOfTheTokenOnlyWithTheRightToDestroy() {
-        ObjectHandle key = app.key("@own");
-        app.grant("label=@own allow=create,destroy", "keys=all allow=create");
-
-        for (String label : List.of(NameRules.SECRET_DEFAULTS, NameRules.NO_UPSERT)) {
-            app.assertDenied(generate(session, hidden(label)), Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
-            app.assertDenied(change(key, app.labelled(label)), Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
-        }
-        done(app.ask(change(key, app.labelled("@renamed"))));
-
-        app.grant("id=6162 allow=create,destroy");
-        Attributes.Builder fitting = hidden(NameRules.SECRET_DEFAULTS).put(AttributeType.ID, text("ab"));
-        app.assertDenied(generate(session, fitting), Fault.ACTION_PROHIBITED, Denial.CHANGE_NOT_GRANTED);
     }
 
     @Test

@@ -116,7 +116,14 @@ final class SearchStepTest {
 
     private void enter(int number, Key.Stage stage) {
         VersionRecord version = new VersionRecord(
-                ObjectHandle.ofToken(number), ObjectHandle.ofToken(1), number, stage, 0, Optional.empty(), number);
+                ObjectHandle.ofToken(number),
+                ObjectHandle.ofToken(1),
+                number,
+                stage,
+                Key.Content.VALUE,
+                0,
+                Optional.empty(),
+                number);
         state = TokenMachine.evolve(state, new TokenEvent.KeyRotated(List.of(), List.of(version), Optional.empty()));
     }
 

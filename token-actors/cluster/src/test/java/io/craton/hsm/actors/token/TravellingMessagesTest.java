@@ -61,6 +61,7 @@ import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.NamePage;
@@ -205,6 +206,7 @@ class TravellingMessagesTest {
             List.of(new Key.Version(
                     2,
                     Key.Stage.CURRENT,
+                    Key.Content.REMOVED,
                     1,
                     List.of(new Key.Part(OBJECT, ATTRIBUTES, Optional.of(LimitedKey.UNLIMITED.status(9)))),
                     KeyState.SUSPENDED,
@@ -307,7 +309,6 @@ class TravellingMessagesTest {
                 new KeyChange.OfOlderVersions(3, new KeyChange.Destroy(false)),
                 new KeyChange.RequireAbsent(KeyTarget.of(
                         KeySelector.name("web"),
-                        new KeyExpectation.NoPlaceholder(),
                         new KeyExpectation.Uid("0a"),
                         new KeyExpectation.HasVersion(1),
                         new KeyExpectation.CurrentVersion(2),
@@ -316,6 +317,8 @@ class TravellingMessagesTest {
                 new KeyChange.Promote(new PinnedGrants(List.of(List.of("slot=1 id=01 allow=use")))),
                 new KeyChange.Rename("web"),
                 new KeyChange.AssignAlias("a"),
+                new KeyChange.RemoveValue(),
+                new KeyChange.RequireUpsert(),
                 new KeyChange.Either(AwsRequirement.DELETED, new KeyChange.AssignAlias("a"), new KeyChange.Purge()),
                 new KeyChange.OfOther(
                         new AwsKeyId("k", 1)
@@ -324,7 +327,7 @@ class TravellingMessagesTest {
                                         new AwsAlias("a"),
                                         new AwsMaterial("0a", 2),
                                         new AwsStagedMaterial(2),
-                                        new SameMaterial(OBJECT)),
+                                        new SameMaterial(List.of(OBJECT))),
                         new KeyChange.Purge()),
                 new KeyChange.UndoRotation(2, 1),
                 new KeyChange.DestroyIfDue(),
@@ -348,7 +351,7 @@ class TravellingMessagesTest {
                         objects,
                         KeyCreation.DEFAULT
                                 .followedBy(changes)
-                                .basedOn(CreationBasis.Relation.IMPORT, KeyTarget.of(OBJECT))),
+                                .basedOn(new CreationBasis.ValueOf(KeyTarget.of(OBJECT)))),
                 new KeyCommand.ReplaceCertificates(
                         REQUESTER, KeyTarget.of(OBJECT).provided(new SameCertificates(List.of(OBJECT))), objects)));
         Stream.of(
@@ -358,6 +361,11 @@ class TravellingMessagesTest {
                 .forEach(change ->
                         commands.add(new KeyCommand.ChangeSecret(REQUESTER, KeyTarget.of(OBJECT), change, objects)));
         changes.forEach(change -> commands.add(new KeyCommand.Apply(REQUESTER, OBJECT, change)));
+        Stream.of(new CreationBasis.AliasOf(KeyTarget.of(OBJECT)), new CreationBasis.Announced(Attributes.NONE))
+                .forEach(basis ->
+                        commands.add(new KeyCommand.Create(REQUESTER, objects, KeyCreation.DEFAULT.basedOn(basis))));
+        Stream.of(new KeySettings.OfSecrets(List.of(new KeyEdit.KeptVersions(2))), new KeySettings.OfUpsert(true))
+                .forEach(change -> commands.add(new KeyCommand.Configure(REQUESTER, change)));
 
         commands.forEach(command -> assertTravels(new TokenMessage.ChangeKey(command, replyTo)));
         assertThat(classesOf(changes)).isEqualTo(Cases.of(KeyChange.class));
@@ -401,6 +409,7 @@ class TravellingMessagesTest {
                 new KeyQuestion.PlanSuccessor(
                         KeyTarget.of(OBJECT).provided(KeyOrigin.IMPORTED), Optional.empty(), BLOB, true),
                 new KeyQuestion.ListDeleted(Optional.of("web"), OBJECT),
+                new KeyQuestion.ReadSettings(),
                 new KeyQuestion.ListNames(NameKind.SECRET, "app/", HandleIndex.Entry.START),
                 new KeyQuestion.ListDue(HandleIndex.Entry.START));
         List<KeyQuestion.Answer> answers = List.of(
@@ -412,6 +421,7 @@ class TravellingMessagesTest {
                 new KeyQuestion.StateRead(STATUS),
                 new KeyQuestion.Planned(KEY.current(), Optional.of(PLAN)),
                 new KeyQuestion.NamesListed(new NamePage(List.of("db", "web/"), Optional.of(HandleIndex.Entry.START))),
+                new KeyQuestion.SettingsRead(new KeySettings(3, true, 5, true)),
                 new KeyQuestion.DeletedListed(new DeletedPage(
                         List.of(new DeletedPage.Entry(
                                 new Key.Part(OBJECT, Attributes.NONE),

@@ -4,17 +4,20 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.Grant;
 import io.craton.hsm.core.access.KeyCondition;
 import io.craton.hsm.core.access.Right;
-import io.craton.hsm.core.fault.Fault;
+import io.craton.hsm.core.aws.PendingImport;
 import io.craton.hsm.core.fault.Refusal;
-import io.craton.hsm.core.hsm.KeyRequest;
+import io.craton.hsm.core.hsm.HsmRequest;
+import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
+import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeyRefusal;
-import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
@@ -25,17 +28,17 @@ import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
+import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.Template;
-import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
-import io.craton.hsm.keys.token.TokenRefusals;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -44,14 +47,6 @@ import java.util.concurrent.atomic.AtomicReference;
  * Not thread-safe.
  */
 public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
-    private static final Attributes NO_UPSERT = Attributes.builder()
-            .put(ObjectClass.DATA)
-            .put(AttributeType.TOKEN, true)
-            .put(AttributeType.PRIVATE, true)
-            .put(AttributeType.LABEL, KeyWording.utf8(NameRules.NO_UPSERT))
-            .build();
-
-    private static final KeyTarget UPSERT_SETTING = KeyTarget.of(KeySelector.secret(NameRules.NO_UPSERT));
 
     /** The interval of the key's schedule; zero if it has none. */
     public static Duration periodOf(Key key) {
@@ -99,10 +94,7 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
      * @throws Refusal with {@link KeyRefusal#OTHER_EXISTS} unless the token {@link #allowsUpsert}
      */
     public Key upsert(String name, KeySpec spec, KeyProperties properties) {
-        if (!seesUpsertSetting()) {
-            throw TokenAccess.refusal(KeyRefusal.OTHER_EXISTS);
-        }
-        return generate(name, spec, properties, Duration.ZERO, List.of(new KeyChange.RequireAbsent(UPSERT_SETTING)));
+        return generate(name, spec, properties, Duration.ZERO, List.of(new KeyChange.RequireUpsert()));
     }
 
     /**
@@ -142,31 +134,44 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
      * caller's grants hide the token's setting.
      */
     public boolean allowsUpsert() {
-        return seesUpsertSetting() && keys.lookUp(UPSERT_SETTING.selector()).isEmpty();
+        return !keys.settings().forbidsUpsert();
     }
 
-    private boolean seesUpsertSetting() {
-        return keys.token().policy().selects(keys.token().scope().slot(), NO_UPSERT);
-    }
-
-    /** Applies to all applications of the token, and needs the rights to create and destroy {@link NameRules#NO_UPSERT}. */
+    /** Applies to all applications of the token. */
     public void allowUpsert(boolean isAllowed) {
-        if (!keys.token().permits(Right.CREATE, NO_UPSERT) || !keys.token().permits(Right.DESTROY, NO_UPSERT)) {
-            throw TokenRefusals.notGranted(
-                    Fault.ACTION_PROHIBITED, "change the object " + NameRules.NO_UPSERT, "create,destroy");
-        }
-        if (isAllowed) {
-            keys.sendIfPresent(
-                    new KeyRequest.Change(keys.token().scope(), UPSERT_SETTING, new KeyChange.Destroy(true)));
-            return;
-        }
-        try {
-            new ObjectCreator(keys.token()).createParts(NameRules.NO_UPSERT, List.of(Template.of(NO_UPSERT)));
-        } catch (Refusal refusal) {
-            if (!refusal.is(KeyRefusal.NAME_TAKEN)) {
-                throw refusal;
-            }
-        }
+        keys.configure(new KeySettings.OfUpsert(!isAllowed));
+    }
+
+    /** Gives a key another name, which ends with it. Refused as NAME_TAKEN if a key or an alias has that name. */
+    public Key alias(String name, KeyTarget key) {
+        return reserve(name, Attributes.NONE, new CreationBasis.AliasOf(key));
+    }
+
+    /**
+     * Stores a key that waits for its value, and has this name for good.
+     *
+     * @param texts its tags, description and AWS policy
+     */
+    public Key announce(String name, KeySpec spec, KeyPurpose purpose, List<KeyEdit> texts) {
+        return reserve(
+                name,
+                KeyEdits.applied(texts, StableIdentity.permanentlyNamed(name)),
+                new CreationBasis.Announced(PendingImport.attributes(spec, Set.of(purpose))));
+    }
+
+    private Key reserve(String name, Attributes texts, CreationBasis basis) {
+        NameRules.check(name);
+        Attributes object = texts.toBuilder()
+                .put(ObjectClass.DATA)
+                .put(AttributeType.TOKEN, true)
+                .put(AttributeType.PRIVATE, true)
+                .putText(AttributeType.LABEL, name)
+                .build();
+        return keys.token()
+                .createKey(
+                        name,
+                        KeyCreation.DEFAULT.basedOn(basis),
+                        new HsmRequest.CreateObject(keys.token().asUser(), Template.of(object)));
     }
 
     /** Stores a key that has only this public key, so that it verifies and encrypts. It gets no further versions. */

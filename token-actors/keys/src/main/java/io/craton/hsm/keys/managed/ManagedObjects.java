@@ -31,7 +31,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.KeyRule;
 import io.craton.hsm.keys.KeyService;
@@ -150,9 +149,7 @@ public record ManagedObjects(KeyService keys) {
     private boolean isManaged(ManagedObject it) {
         String name = it.key().name();
         if (it.objectClass() == ObjectClass.DATA) {
-            return !NameRules.isSetting(name)
-                    && !Placeholder.standsForKey(it.attributes())
-                    && SecretVersion.of(it.version()).existsAt(keys.time().instant());
+            return SecretVersion.of(it.version()).existsAt(keys.time().instant());
         }
         // Every application can read the certificates of issuers, but they are not its own.
         return it.objectClass() == ObjectClass.CERTIFICATE

@@ -2,7 +2,6 @@ package io.craton.hsm.keys.secret;
 
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.usage.UserAndTime;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,7 +17,7 @@ public record SecretVersion(int number, Optional<Key.Version> object) {
     }
 
     public boolean isDestroyed() {
-        return object.isEmpty() || isNotWritten() || is(Placeholder.DESTROYED_SECRET);
+        return object.filter(Key.Version::hasValue).isEmpty();
     }
 
     /** It may lie in the future. A deleted version keeps its value, and can be brought back. */
@@ -39,10 +38,6 @@ public record SecretVersion(int number, Optional<Key.Version> object) {
     }
 
     boolean isNotWritten() {
-        return is(Placeholder.UNWRITTEN_SECRET);
-    }
-
-    private boolean is(Placeholder kind) {
-        return object.filter(it -> kind.marks(it.main().attributes())).isPresent();
+        return object.filter(it -> it.content() == Key.Content.AWAITED).isPresent();
     }
 }

@@ -20,6 +20,7 @@ import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeyReport;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.KindOfKey;
 import io.craton.hsm.core.key.NameRules;
@@ -35,7 +36,6 @@ import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectLimits;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.object.rules.ObjectRules;
 import io.craton.hsm.keys.token.KeyWording;
@@ -63,8 +63,6 @@ public final class VersionedSecrets {
 
     /** Far more than a secret has, because clients name whole ranges. */
     private static final int MAX_NAMED_VERSIONS = 50_000;
-
-    private static final KeySelector.Named DEFAULTS = KeySelector.secret(NameRules.SECRET_DEFAULTS);
 
     /** @param notTrimmed why versions beyond the limit were not destroyed; the next write tries again */
     public record Written(StoredSecret secret, SecretVersion version, Optional<Refusal> notTrimmed) {}
@@ -103,7 +101,7 @@ public final class VersionedSecrets {
         return new VersionedSecrets(keys, spelling, ofNewSecret, true);
     }
 
-    /** Empty also for the name of a setting, and for the label of a single version. */
+    /** Empty also for the label of a single version. */
     public Optional<StoredSecret> lookUp(String name) {
         KeySelector.Named selector = token.named(NameKind.SECRET, name);
         return keys.lookUpForUse(selector)
@@ -139,25 +137,11 @@ public final class VersionedSecrets {
     public Key create(String name, Octets value) {
         NameRules.check(name);
         checkSize(value.length());
-        return create(name, value(value), KeyCreation.DEFAULT);
-    }
-
-    /**
-     * Stores an object that stands for a key.
-     *
-     * @throws Refusal NAME_TAKEN if a key or such a placeholder has the name
-     */
-    public Key createPlaceholder(String name, Attributes placeholder, KeyCreation creation) {
-        NameRules.check(name);
-        return create(name, placeholder, creation);
-    }
-
-    private Key create(String name, Attributes content, KeyCreation creation) {
-        Template first = Template.of(object(name, content));
+        Template first = Template.of(object(name, value(value)));
         try {
-            return token.createKey(name, creation, new HsmRequest.CreateObject(token.asUser(), first));
+            return token.createKey(name, KeyCreation.DEFAULT, new HsmRequest.CreateObject(token.asUser(), first));
         } catch (Refusal refusal) {
-            throw Placeholder.standsForKey(content) ? refusal : explained(refusal, name);
+            throw explained(refusal, name);
         }
     }
 
@@ -307,7 +291,7 @@ public final class VersionedSecrets {
                 new KeyRequest.Change(token.scope(), target(name), new KeyChange.OfVersions(bounded(numbers), edit)));
     }
 
-    /** Destroys versions. An object without a value replaces the current one, so that its number is not used again. */
+    /** Destroys versions. The current one stays without its value, so that its number is not used again. */
     public void destroy(String name, List<Integer> numbers) {
         keys.sendIfPresent(destruction(name, target(name), numbers));
     }
@@ -318,9 +302,9 @@ public final class VersionedSecrets {
     }
 
     private KeyRequest.Changing destruction(String name, KeyTarget target, List<Integer> numbers) {
-        Attributes replacement = object(name, Placeholder.DESTROYED_SECRET.attributes(""));
+
         return new KeyRequest.ChangeSecret(
-                token.asUser(), target, new SecretChange.Destroy(bounded(numbers)), replacement);
+                token.asUser(), target, new SecretChange.Destroy(bounded(numbers)), object(name, Attributes.NONE));
     }
 
     private static List<Integer> bounded(List<Integer> numbers) {
@@ -338,7 +322,11 @@ public final class VersionedSecrets {
      */
     public void configure(String name, List<KeyEdit> edits, List<KeyEdit> resets) {
         NameRules.check(name);
-        configure(name, target(name), new SecretChange.Configure(edits, resets, true, ofNewSecret));
+        send(
+                name,
+                target(name),
+                new SecretChange.Configure(edits, resets, true, ofNewSecret),
+                KeyEdits.applied(edits, Attributes.NONE));
     }
 
     /** As {@link #configure}, but creates nothing. Returns whether the secret exists. */
@@ -349,21 +337,13 @@ public final class VersionedSecrets {
                 .isPresent();
     }
 
-    /** The settings of all secrets of the token. They do not apply to a caller whose grants hide their object. */
+    /** The settings of all secrets of the token, as they apply to the caller. */
     public KeyConstraints defaults() {
-        return keys.lookUpWhole(DEFAULTS).map(Key::constraints).orElse(KeyConstraints.NONE);
+        return keys.settings().ofSecrets();
     }
 
-    /** They make other applications destroy versions, so even the first ones need the right to destroy. */
     public void configureDefaults(List<KeyEdit> edits) {
-        configure(
-                NameRules.SECRET_DEFAULTS,
-                KeyTarget.of(DEFAULTS),
-                new SecretChange.Configure(edits, List.of(), true, ofNewSecret));
-    }
-
-    private void configure(String name, KeyTarget target, SecretChange.Configure change) {
-        send(name, target, change, KeyEdits.applied(change.edits(), Placeholder.UNWRITTEN_SECRET.attributes("")));
+        keys.configure(new KeySettings.OfSecrets(edits));
     }
 
     /** @throws Refusal unless a secret can have this many bytes */
@@ -374,7 +354,7 @@ public final class VersionedSecrets {
         }
     }
 
-    /** @throws Refusal if this is the version of a key, a certificate or a placeholder */
+    /** @throws Refusal if this is the version of a key, a certificate or an alias */
     public static Key.Version requireSecret(Key.Version version) {
         if (version.main().kind() != NameKind.SECRET) {
             throw Refusal.conflict(KeyWording.capitalized(KeyWording.of(version)) + " is not a secret.");

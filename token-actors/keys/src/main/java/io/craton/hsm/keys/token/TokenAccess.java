@@ -26,7 +26,6 @@ import io.craton.hsm.core.key.KeyChangeResult;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
-import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.TokenPage;
 import io.craton.hsm.core.key.VersionDetails;
@@ -169,9 +168,7 @@ public final class TokenAccess {
             case KeySelector.WithPermanentName it -> it.name();
             case KeySelector _ -> selector.text();
         });
-        if (!NameRules.isSetting(name)) {
-            RequestTrace.noteKey(name, exists);
-        }
+        RequestTrace.noteKey(name, exists);
     }
 
     /** See {@link KeyCaller#found}. */

@@ -1,6 +1,8 @@
 package io.craton.hsm.keys.token;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Denial;
+import io.craton.hsm.core.access.Right;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.ProblemKind;
@@ -17,6 +19,7 @@ import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.key.NamePage;
 import io.craton.hsm.core.key.ObjectPage;
@@ -31,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Finds and changes the keys of one token. The parts of the key service build on it. Adapters use the methods of the
@@ -285,6 +289,25 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
                 return Optional.empty();
             }
             throw refusal;
+        }
+    }
+
+    /** Those that apply to the caller. */
+    public KeySettings settings() {
+        return token.ask(new KeyRequest.ReadSettings(token.scope()));
+    }
+
+    public void configure(KeySettings.Change change) {
+        try {
+            token.ask(new KeyRequest.Configure(token.asUser(), change));
+        } catch (Refusal refusal) {
+            KeySettings.Name name = change.name();
+            throw refusal.is(Denial.CHANGE_NOT_GRANTED)
+                    ? TokenRefusals.notGranted(
+                            Fault.ACTION_PROHIBITED,
+                            "change the setting " + name.text(),
+                            name.rights().stream().map(Right::text).collect(Collectors.joining(",")))
+                    : refusal;
         }
     }
 

@@ -1,10 +1,9 @@
 package io.craton.hsm.keys.transfer;
 
 import io.craton.hsm.core.Octets;
-import io.craton.hsm.core.access.Right;
+import io.craton.hsm.core.aws.AwsKeyInfo;
 import io.craton.hsm.core.aws.AwsRefusal;
 import io.craton.hsm.core.aws.AwsRequirement;
-import io.craton.hsm.core.aws.PendingImport;
 import io.craton.hsm.core.aws.SameMaterial;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.OperationSpec;
@@ -14,14 +13,11 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
-import io.craton.hsm.core.key.KeyEdits;
 import io.craton.hsm.core.key.KeyProperties;
-import io.craton.hsm.core.key.KeyPurpose;
 import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
 import io.craton.hsm.core.key.KeyTarget;
-import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
@@ -30,8 +26,6 @@ import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.AttributeValue;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.repeat.RepeatRefusal;
 import io.craton.hsm.keys.KeyService;
@@ -42,37 +36,19 @@ import io.craton.hsm.keys.use.KeyEstablishment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * A two-step import, as in AWS KMS: the key is declared first, and its value arrives later. Until then, a
- * {@link Placeholder} named {@code NAME.import} holds its identity, type and tags. One change replaces either with the
- * other. Methods block, throw a {@link Refusal}, and can be repeated after an unknown outcome.
+ * Gives a value to a key that was {@linkplain io.craton.hsm.keys.lifecycle.NamedKeys#announce announced}, as in AWS KMS.
+ * Methods block, throw a {@link Refusal}, and can be repeated after an unknown outcome.
  */
 public record DeferredImport(KeyService keys, String name) {
-    /** Leaves room for the suffixes of the placeholder and the wrapping keys. */
+    /** Leaves room for the suffixes of the wrapping keys. */
     public static final int MAX_NAME_BYTES = 200;
-
-    private static final String SUFFIX = Placeholder.IMPORT_SUFFIX;
 
     private static final KeyChange END_OF_WRAPPING_KEY =
             new KeyChange.ScheduleDeletion(Duration.ofDays(1).toMillis(), false);
-
-    /** @param texts the tags, the description and the AWS policy of the key */
-    public Key announce(KeySpec spec, KeyPurpose purpose, List<KeyEdit> texts) {
-        NameRules.check(name);
-        Attributes placeholder = PendingImport.attributes(spec, purpose).toBuilder()
-                .putAll(StableIdentity.permanentlyNamed(name))
-                .build();
-        return keys.secrets()
-                .createPlaceholder(name + SUFFIX, KeyEdits.applied(texts, placeholder), KeyCreation.DEFAULT);
-    }
-
-    /** It counts only while no key has the name. */
-    public Optional<Key> placeholder() {
-        return keys.lookUp(KeySelector.name(name + SUFFIX))
-                .filter(it -> PendingImport.of(it).isPresent());
-    }
 
     /** Whether {@link #complete} or {@link #stage} was refused because the key is no longer as the caller has read it. */
     public static boolean isOvertaken(Refusal refusal) {
@@ -139,7 +115,7 @@ public record DeferredImport(KeyService keys, String name) {
     }
 
     private String wrappingLabel(Mechanism mechanism, int bits) {
-        return name + SUFFIX + (mechanism == Mechanism.RSA_PKCS_OAEP ? "-oaep-" : "-aes-") + bits;
+        return name + (mechanism == Mechanism.RSA_PKCS_OAEP ? ".import-oaep-" : ".import-aes-") + bits;
     }
 
     /**
@@ -152,26 +128,26 @@ public record DeferredImport(KeyService keys, String name) {
     /** What a wrapped value is. */
     private record Inspected(KeySpec spec, Octets check) {
         boolean isValueOf(Key.Version version) {
-            return StableIdentity.importCheckOf(version.main().attributes()).equals(Optional.of(check));
+            Attributes main = version.main().attributes();
+            return version.content() == Key.Content.AWAITED
+                    ? StableIdentity.mayAwait(main, check)
+                    : StableIdentity.importCheckOf(main).equals(Optional.of(check));
         }
     }
 
     /**
-     * Stores the first value, or renews one that the key already has.
+     * Stores a value that the key waits for, or renews one that it has.
      *
-     * @param present the placeholder, or the key after an earlier import
      * @param isMeant by their numbers, the versions that the value may belong to
      * @return the number of its version; empty if the value is not of the announced type, or differs from those of earlier
      *     imports
      */
-    public Optional<Integer> complete(Key present, KeySpec spec, Material material, IntPredicate isMeant) {
-        return inspect(present, spec, material)
-                .flatMap(value -> present.main().isKey()
-                        ? present.versions().stream()
-                                .filter(it -> isMeant.test(it.number()) && value.isValueOf(it))
-                                .findFirst()
-                                .map(it -> renew(present, it, material.validToMillis()))
-                        : fill(present, value, material));
+    public Optional<Integer> complete(Key key, KeySpec spec, Material material, IntPredicate isMeant) {
+        return inspect(key, spec, material)
+                .flatMap(value -> key.versions().stream()
+                        .filter(it -> isMeant.test(it.number()) && value.isValueOf(it))
+                        .findFirst()
+                        .flatMap(it -> store(key, it, value, material)));
     }
 
     /**
@@ -185,7 +161,7 @@ public record DeferredImport(KeyService keys, String name) {
                     key.versions().stream().filter(value::isValueOf).findFirst();
             if (known.isPresent()) {
                 return known.filter(it -> it.stage() == Key.Stage.STAGED)
-                        .map(it -> renew(key, it, material.validToMillis()));
+                        .flatMap(it -> store(key, it, value, material));
             }
             List<KeyEdit> end = List.of(new KeyEdit.SoftDeletionAt(material.validToMillis()));
             VersionOptions next = VersionOptions.NEXT.staging(Staging.ALWAYS).with(end, Attributes.NONE);
@@ -205,7 +181,8 @@ public record DeferredImport(KeyService keys, String name) {
                 .orElseThrow(() -> Refusal.conflict("The token has no check value for keys of this type and length."));
         Optional<KeySpec> found =
                 KeySpec.describe(facts).equals(spec.toString()) ? Optional.of(spec) : longerHmac(spec, facts);
-        found.ifPresent(_ -> new ObjectCreator(keys.token()).requireUsable(present.current(), facts));
+        found.filter(_ -> present.current().hasValue())
+                .ifPresent(_ -> new ObjectCreator(keys.token()).requireUsable(present.current(), facts));
         return found.map(it -> new Inspected(it, check));
     }
 
@@ -218,6 +195,12 @@ public record DeferredImport(KeyService keys, String name) {
                 .map(bits -> KeySpec.named("sha" + announced.size() + "-hmac-" + bits));
     }
 
+    private Optional<Integer> store(Key key, Key.Version version, Inspected value, Material material) {
+        return version.hasValue()
+                ? Optional.of(renew(key, version, material.validToMillis()))
+                : fill(key, version, value, material);
+    }
+
     private int renew(Key key, Key.Version version, long validToMillis) {
         if (version.constraints().deletionMillis() != validToMillis) {
             List<KeyEdit> end = List.of(new KeyEdit.SoftDeletion(false), new KeyEdit.SoftDeletionAt(validToMillis));
@@ -227,38 +210,31 @@ public record DeferredImport(KeyService keys, String name) {
         return version.number();
     }
 
-    private Optional<Integer> fill(Key placeholder, Inspected value, Material material) {
-        Attributes announced = placeholder.main().attributes();
-        if (!StableIdentity.mayAwait(announced, value.check())) {
-            return Optional.empty();
-        }
-        Attributes own = Attributes.builder()
-                .put(AttributeType.VENDOR_IMPORT_CHECK, value.check())
-                .build();
+    private Optional<Integer> fill(Key key, Key.Version version, Inspected value, Material material) {
         KeyProperties properties = KeyProperties.DEFAULT
-                .withPurposes(PendingImport.of(placeholder).orElseThrow().purposes())
+                .withPurposes(Set.copyOf(AwsKeyInfo.of(key).orElseThrow().purposes()))
                 .bound()
-                .withPart(value.spec().type().isSecret() ? ObjectClass.SECRET_KEY : ObjectClass.PRIVATE_KEY, own)
                 .with(List.of(new KeyEdit.ImportOnly(true), new KeyEdit.SoftDeletionAt(material.validToMillis())));
-        KeyEstablishment.NewKey key = new KeyEstablishment.NewKey(name, value.spec(), properties);
+        KeyEstablishment.NewKey unwrapped = new KeyEstablishment.NewKey(key.name(), value.spec(), properties);
         OperationSpec use = material.wrapped().use(material.wrappingKey());
-        // The value was inspected, so its size needs no second check.
         try {
+            // The value was inspected, so its size needs no second check.
             keys.token()
                     .create(
                             name,
-                            properties.creation().basedOn(CreationBasis.Relation.IMPORT, asRead(placeholder)),
-                            key.unwrapped(
+                            properties
+                                    .creation()
+                                    .basedOn(new CreationBasis.ValueOf(
+                                            asRead(key).inVersion(version.number()))),
+                            unwrapped.unwrapped(
                                     keys.token().session(),
                                     use,
                                     material.wrapped().value(),
                                     ""));
-            return Optional.of(1);
+            return Optional.of(version.number());
         } catch (Refusal refusal) {
             // Only the token's leader compares the fingerprint of the value.
-            if (refusal.is(KeyRefusal.OTHER_IDENTITY)
-                    && announced.has(AttributeType.VENDOR_IMPORT_CHECK)
-                    && keys.permits(Right.DESTROY, placeholder)) {
+            if (refusal.is(KeyRefusal.OTHER_VALUE)) {
                 return Optional.empty();
             }
             throw refusal;
@@ -268,18 +244,6 @@ public record DeferredImport(KeyService keys, String name) {
     /** The key, if it is not pending deletion and still has the material that the caller has seen. */
     private KeyTarget asRead(Key key) {
         return KeyTarget.of(new KeySelector.WithPermanentName(name), SameMaterial.as(key), AwsRequirement.NOT_DELETED);
-    }
-
-    /**
-     * Destroys an imported key, and waits for the same value again. The token refuses this if the key has a restriction
-     * that the next import would undo. Returns the placeholder.
-     */
-    public Key withdraw(KeyTarget key) {
-        return keys.secrets()
-                .createPlaceholder(
-                        name + SUFFIX,
-                        Placeholder.IMPORT.attributes(""),
-                        KeyCreation.DEFAULT.basedOn(CreationBasis.Relation.WITHDRAWAL, key));
     }
 
     /** The SubjectPublicKeyInfo of a wrapping key. */

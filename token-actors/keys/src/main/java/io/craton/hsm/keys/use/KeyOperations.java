@@ -19,7 +19,6 @@ import io.craton.hsm.core.mechanism.Operation;
 import io.craton.hsm.core.object.KeyDerivation;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.crypto.random.ModuleRandom;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenKeyAccess;
@@ -141,14 +140,14 @@ public final class KeyOperations {
      */
     public Key key(String name) {
         Optional<Key> found = bound == null ? lookUp(keys.token().named(NameKind.KEY, name)) : Optional.of(bound);
-        return found.filter(it -> !Placeholder.standsForKey(it.main().attributes()))
+        return found.filter(it -> !it.isVacant())
                 .orElseThrow(() -> Refusal.of(
                         Fault.OBJECT_HANDLE_INVALID,
                         "Token " + keys.token().name() + " has no key named " + Wording.quote(Printable.shortened(name))
                                 + ", or the application has no grant for it."));
     }
 
-    /** As {@link #key}, with any selector. It also finds aliases and other placeholders. */
+    /** As {@link #key}, with any selector. It can also find a {@linkplain Key#isVacant vacant} one. */
     public Optional<Key> lookUp(KeySelector selector) {
         return keys.lookUpForUse(selector);
     }

@@ -252,14 +252,9 @@ public final class ObjectSchema {
                         optional(FREE),
                         AttributeType.VENDOR_TAGS,
                         AttributeType.VENDOR_DESCRIPTION,
-                        AttributeType.VENDOR_CONTENT_TYPE,
-                        AttributeType.VENDOR_SUBJECT)
-                .with(
-                        optional(NEVER),
-                        AttributeType.VENDOR_PLACEHOLDER,
-                        AttributeType.VENDOR_IMPORT_CHECK,
-                        AttributeType.VENDOR_AWS_POLICY)
-                .with(AttributeType.VENDOR_KEY_VERSION, byToken());
+                        AttributeType.VENDOR_CONTENT_TYPE)
+                .with(AttributeType.VENDOR_AWS_POLICY, optional(NEVER))
+                .with(byToken(), AttributeType.VENDOR_KEY_VERSION, AttributeType.VENDOR_ALIAS_OF);
     }
 
     /** Section 4.6.2. */

@@ -14,7 +14,6 @@ import io.craton.hsm.core.key.Pkcs11Uri;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.AwsPolicy;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.RecentKeyUse;
 import io.craton.hsm.core.usage.UsageLimits;
@@ -92,8 +91,8 @@ final class KeyDetailResource {
                 ManagedObject.uniqueId(key.selecting(version)),
                 key.permanentName().orElse(null),
                 AwsPolicy.of(main.attributes()).map(AwsPolicy::word).orElse(null),
-                Placeholder.ALIAS
-                        .subject(main.attributes())
+                version.main()
+                        .aliasOf()
                         .flatMap(uid -> keys.lookUp(new KeySelector.WithUid(uid)))
                         .map(Key::name)
                         .orElse(null),

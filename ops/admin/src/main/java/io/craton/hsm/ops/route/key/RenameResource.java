@@ -5,7 +5,6 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.object.Attributes;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.VersionLabels;
 import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.ops.api.Problem;
@@ -36,7 +35,7 @@ final class RenameResource {
         NameRules.check(name);
         Key found = call.key();
         Key key = found.selecting(found.current());
-        if (Placeholder.standsForKey(key.main().attributes())) {
+        if (key.isVacant()) {
             throw Refusal.conflict(
                     "This is an alias or a key that waits for its import. Manage it through the AWS API.");
         }

@@ -12,16 +12,19 @@ import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.hsm.KeyScope;
 import io.craton.hsm.core.hsm.OperationSpec;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.CreationBasis;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.mechanism.Mechanism;
 import io.craton.hsm.core.mechanism.MechanismParameters;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.core.object.StableIdentity;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.core.tls.TestAuthority;
@@ -187,14 +190,17 @@ class KeyCommandsTest {
                         KeyProperties.DEFAULT.withPart(ObjectClass.SECRET_KEY, StableIdentity.permanentlyNamed("pay")),
                         ObjectClass.SECRET_KEY);
         keys.as("shop", 1, session -> new HsmRequest.GenerateKey(session, Mechanism.AES_KEY_GEN, Template.of(aws)));
-        Attributes alias = Placeholder.ALIAS
-                .attributes(keys.show("pay").path("uniqueId").asText())
-                .toBuilder()
+        Attributes alias = Attributes.builder()
                 .put(ObjectClass.DATA)
                 .put(AttributeType.TOKEN, true)
                 .putText(AttributeType.LABEL, "cards")
                 .build();
-        keys.as("shop", 1, session -> new HsmRequest.CreateObject(session, Template.of(alias)));
+        keys.as(
+                "shop",
+                1,
+                session -> new HsmRequest.CreateObject(session, Template.of(alias))
+                        .asKey(KeyCreation.DEFAULT.basedOn(
+                                new CreationBasis.AliasOf(KeyTarget.of(KeySelector.name("pay"))))));
         KeyFixture.done(keys.call(AdminOperation.KEY_RENAME, "pay", Map.of("label", "billing")));
 
         assertThat(key("list")).contains("cards").doesNotContain("disabled");

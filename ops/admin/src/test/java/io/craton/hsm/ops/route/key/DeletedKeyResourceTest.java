@@ -20,7 +20,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
-import io.craton.hsm.core.object.Placeholder;
 import io.craton.hsm.ops.route.KeyFixture;
 import java.time.Duration;
 import java.util.List;
@@ -93,7 +92,7 @@ class DeletedKeyResourceTest {
                 AdminOperation.KEY_IMPORT,
                 "",
                 Map.of("secret", true, "key", keys.labelled("db"), "newVersion", true, "file", "BBBB")));
-        Attributes standIn = Placeholder.DESTROYED_SECRET.attributes("").toBuilder()
+        Attributes standIn = Attributes.builder()
                 .put(ObjectClass.DATA)
                 .put(AttributeType.TOKEN, true)
                 .put(AttributeType.PRIVATE, true)

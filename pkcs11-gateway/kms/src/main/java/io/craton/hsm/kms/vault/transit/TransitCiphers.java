@@ -13,6 +13,7 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeyRefusal;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.mechanism.Algorithm;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.mechanism.MechanismParameters;
@@ -22,7 +23,6 @@ import io.craton.hsm.keys.FaultText;
 import io.craton.hsm.keys.explicit.CipherChoice;
 import io.craton.hsm.keys.explicit.ExplicitOperations;
 import io.craton.hsm.keys.explicit.Padding;
-import io.craton.hsm.keys.transfer.DeferredImport;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.kms.vault.Parameters;
 import io.craton.hsm.kms.vault.Reply;
@@ -102,8 +102,9 @@ final class TransitCiphers {
                                 + " Check the name, or create the key with keys/NAME and the right \"create\".");
             }
             if (refusal.kind() == ProblemKind.NAME_TAKEN
-                    && new DeferredImport(call.keys(), call.name())
-                            .placeholder()
+                    && call.keys()
+                            .lookUp(new KeySelector.WithPermanentName(call.name()))
+                            .filter(it -> !it.current().hasValue())
                             .isPresent()) {
                 throw Refusal.conflict("The key is pending import.");
             }

@@ -9,7 +9,7 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeySelector;
-import io.craton.hsm.core.key.NameRules;
+import io.craton.hsm.core.key.KeySettings;
 import io.craton.hsm.core.object.KeyTags;
 import io.craton.hsm.keys.secret.VersionedSecrets;
 import io.craton.hsm.kms.KmsFixture;
@@ -221,8 +221,10 @@ class KvTest {
         Awaitility.await().until(() -> vault.get("secret/data/s").status() == 404);
 
         assertThat(vault.list("secret/metadata").data().get("keys")).isEqualTo(parse("['s']"));
-        vault.delete("secret/metadata/" + NameRules.SECRET_DEFAULTS).isEmpty();
-        vault.post("secret/data/" + NameRules.SECRET_DEFAULTS, "{'data':{}}").error(400);
+        vault.delete("secret/metadata/" + KeySettings.Name.SECRET_DEFAULTS.text())
+                .isEmpty();
+        vault.post("secret/data/" + KeySettings.Name.SECRET_DEFAULTS.text(), "{'data':{}}")
+                .error(400);
         assertThat(vault.get("secret/config").text("max_versions")).isEqualTo("1");
     }
 

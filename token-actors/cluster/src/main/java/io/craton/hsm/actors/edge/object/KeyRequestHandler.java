@@ -110,6 +110,11 @@ public final class KeyRequestHandler {
                         .map(KeyQuestion.DeletedListed::page);
             case KeyRequest.ReadState it -> state(call, scope, it.key());
             case KeyRequest.ReadLimits it -> limits(call, scope, it.part());
+            case KeyRequest.ReadSettings _ ->
+                ask(call, scope, new KeyQuestion.ReadSettings(), KeyQuestion.SettingsRead.class)
+                        .map(KeyQuestion.SettingsRead::settings);
+            case KeyRequest.Configure it ->
+                commands.send(call, scope, new KeyCommand.Configure(requester(call, scope), it.change()));
             case KeyRequest.ListDue it ->
                 ask(call, scope, new KeyQuestion.ListDue(it.after()), KeyQuestion.DueListed.class)
                         .map(KeyQuestion.DueListed::due);

@@ -96,6 +96,7 @@ final class CachedAnswer {
         return new Key.Version(
                 version.number(),
                 version.stage(),
+                version.content(),
                 version.sinceMillis(),
                 version.parts().stream()
                         .map(part -> part.with(compact(part.attributes())))

@@ -19,12 +19,10 @@ import io.craton.hsm.core.hsm.Principal;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.key.NameRules;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.VersionLabels;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -226,17 +224,13 @@ public final class GrantChecks {
     }
 
     /**
-     * Refuses a new label or ID that a foreign shared object has, because its users could then find the wrong object. A setting
-     * of the token can make other applications destroy versions, so its label needs the right to destroy.
+     * Refuses a new label or ID that a foreign shared object has, because its users could then find the wrong object.
      */
     private Outcome<Unit> checkNames(Call call, EdgeSession session, Attributes before, Attributes after) {
         if (isPlanted(call, slot(session), before, after)) {
             return Outcome.refused(Fault.ACTION_PROHIBITED, Denial.NAME_IN_USE);
         }
-        Octets label = after.bytes(AttributeType.LABEL).orElse(Octets.EMPTY);
-        Outcome<Unit> outcome = NameRules.isSetting(new String(label.toByteArray(), StandardCharsets.UTF_8))
-                ? require(call, slot(session), Right.DESTROY, setting(label), Denial.CHANGE_NOT_GRANTED)
-                : Outcome.OK;
+        Outcome<Unit> outcome = Outcome.OK;
         for (AttributeType type : NAMES) {
             Optional<Octets> name = after.bytes(type).filter(value -> !value.isEmpty());
             if (name.isPresent() && !name.equals(before.bytes(type))) {
@@ -265,15 +259,6 @@ public final class GrantChecks {
     /** Whether the object newly has the grant's name in any case, or newly has its exact spelling. */
     private static boolean comesCloser(Grant grant, SlotId slot, Attributes before, Attributes after) {
         return grant.selects(slot, after) ? !grant.selects(slot, before) : !grant.selectsInAnyCase(slot, before);
-    }
-
-    /** Without the attributes that a caller could choose to match a grant. */
-    private static Attributes setting(Octets label) {
-        return Attributes.builder()
-                .put(ObjectClass.DATA)
-                .put(AttributeType.TOKEN, true)
-                .put(AttributeType.LABEL, label)
-                .build();
     }
 
     private Outcome<Unit> checkName(Call call, EdgeSession session, Attributes name) {

@@ -165,8 +165,9 @@ public final class KeyStateGate {
             Call call, SlotId slot, ObjectHandle source, EdgeObject original, Attributes copy) {
         // The copy of a data object does not follow its original, so copying one is reading it.
         Outcome<Boolean> isAllowed = copy.objectClass().equals(Optional.of(ObjectClass.DATA))
-                ? revealsValue(call, slot, original)
-                : validity(call, slot, original).map(it -> !it.isDisabled() && !original.needsApproval(it));
+                ? revealsValue(call, slot, original).map(it -> it && !copy.has(AttributeType.VENDOR_ALIAS_OF))
+                : validity(call, slot, original)
+                        .map(it -> !it.isDisabled() && !it.constraints().isDeleted() && !original.needsApproval(it));
         return isAllowed.flatMap(
                 it -> it ? Outcome.done(linked(source, copy)) : Outcome.refused(Fault.ACTION_PROHIBITED));
     }
