@@ -100,6 +100,9 @@ public record ObjectCatalog(Salt salt, HandleIndex byTerm, Table<Link, Boolean> 
 
     /** The objects after a handle that have any of the terms, oldest first. Reads only as far as it is consumed. */
     public Stream<ObjectHandle> having(List<Long> terms, ObjectHandle after) {
+        if (terms.size() == 1) {
+            return byTerm.members(salt.hide(terms.getFirst()), after);
+        }
         TreeMap<ObjectHandle, Iterator<ObjectHandle>> heads = new TreeMap<>();
         terms.forEach(term -> advance(byTerm.members(salt.hide(term), after).iterator(), heads));
         return Stream.iterate(heads.pollFirstEntry(), Objects::nonNull, last -> {

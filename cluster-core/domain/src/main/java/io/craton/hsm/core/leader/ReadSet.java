@@ -58,9 +58,9 @@ public final class ReadSet {
         return readSet;
     }
 
-    /** The keys that the answer must be computed from. Whatever is read from them is recorded. */
+    /** The keys that the answer must be computed from. What an indexed answer reads from them is recorded. */
     public TokenKeys keys() {
-        return new TokenKeys(keys.state(), new Recorder());
+        return isIndexed ? new TokenKeys(keys.state(), new Recorder()) : keys;
     }
 
     /**

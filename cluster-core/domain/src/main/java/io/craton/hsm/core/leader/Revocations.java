@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -50,6 +51,7 @@ public final class Revocations {
     private final LateHolders late = new LateHolders();
     private final RecentRevocations recent = new RecentRevocations();
 
+    private Consumer<Revocation> ownCache = _ -> {};
     private long sentNanos;
     private boolean isTicking;
 
@@ -107,7 +109,13 @@ public final class Revocations {
         release();
     }
 
+    /** Shows each later revocation to a cache of the leader itself. */
+    public void showTo(Consumer<Revocation> cache) {
+        ownCache = cache;
+    }
+
     void announce(Revocation taken) {
+        ownCache.accept(taken);
         recent.add(taken);
         settlement.add(taken);
         send(taken);

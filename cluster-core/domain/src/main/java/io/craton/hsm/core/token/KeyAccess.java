@@ -69,6 +69,10 @@ record KeyAccess(TokenKeys keys, Requester by, AccessPolicy policy) {
                 .orElse(true);
     }
 
+    boolean seesAllSharedObjects() {
+        return showsPrivateObjects() && policy.seesAllSharedObjects(state().slot());
+    }
+
     /** Whether the object exists for the requester. */
     boolean sees(ObjectHandle object) {
         return isShownByLogin(object)

@@ -1,6 +1,7 @@
 package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.access.Owner;
 import io.craton.hsm.core.catalog.HandleIndex;
 import io.craton.hsm.core.catalog.ObjectCatalog;
 import io.craton.hsm.core.id.ObjectHandle;
@@ -11,27 +12,30 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.SearchDigests;
+import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 
-/** Lists the names that a requester sees. It reads one object for each, whatever else the token has. Not thread-safe. */
+/** Lists the names that a requester sees. It reads at most one object for each, whatever else the token has. Not thread-safe. */
 final class NameLists {
 
     /** What one page reads, while lease renewals wait. */
     private static final int MAX_READ = 1_024;
+
+    /** Of the objects whose names are cached. */
+    private static final int MAX_CACHED = 16 * MAX_READ;
 
     private static final int MAX_CHARS = 128 * 1024;
 
     private final KeyAccess access;
     private final TokenKeys keys;
     private final String folder;
-    private final Set<String> names = new LinkedHashSet<>();
+    private final Optional<NameCache> cache;
+    private final List<String> names = new ArrayList<>();
 
     private int read;
+    private int cached;
     private int chars;
 
     /** Its group is 0 for the objects directly in the folder, and otherwise the subfolder. */
@@ -41,6 +45,7 @@ final class NameLists {
         this.access = access;
         this.keys = access.keys();
         this.folder = asked.folder();
+        this.cache = keys.reader().names().filter(_ -> access.seesAllSharedObjects());
         this.reached = asked.after();
     }
 
@@ -51,7 +56,7 @@ final class NameLists {
     }
 
     private boolean readKeys() {
-        return readAll(access.narrowed(List.of(SearchDigests.CURRENT_KEY)), this::nameOfKey);
+        return readAll(access.narrowed(List.of(SearchDigests.CURRENT_KEY)), NameKind.KEY);
     }
 
     private boolean readFolder() {
@@ -59,9 +64,9 @@ final class NameLists {
         List<Long> own = List.of(SearchDigests.ofPath(name).getLast());
         Optional<Long> children = SearchDigests.ofChildren(name);
         if (children.isEmpty()) {
-            return readAll(own, this::nameInFolder);
+            return readAll(own, NameKind.SECRET);
         }
-        if (reached.group() == 0 && !readAll(List.of(children.get()), this::nameInFolder)) {
+        if (reached.group() == 0 && !readAll(List.of(children.get()), NameKind.SECRET)) {
             return false;
         }
         List<Long> parents = keys.reader().storedForms(own);
@@ -82,14 +87,14 @@ final class NameLists {
     }
 
     /** Returns false if the page is full first. */
-    private boolean readAll(List<Long> terms, Function<Part, String> nameOf) {
+    private boolean readAll(List<Long> terms, NameKind kind) {
         for (Iterator<ObjectHandle> rest =
                         keys.reader().candidates(terms, reached.member()).iterator();
                 rest.hasNext(); ) {
             if (isFull()) {
                 return false;
             }
-            next(rest).filter(access::sees).map(nameOf).ifPresent(this::add);
+            add(kind == NameKind.KEY ? nextName(rest, kind) : inFolder(nextName(rest, kind)));
         }
         return true;
     }
@@ -104,8 +109,8 @@ final class NameLists {
             if (isFull()) {
                 return false;
             }
-            Optional<Part> secret = next(rest);
-            String name = secret.map(this::nameInFolder).orElse("");
+            Optional<Part> secret = read(next(rest));
+            String name = inFolder(secret.map(this::nameOfSecret).orElse(""));
             if (!name.isEmpty() && secret.filter(access::sees).isPresent()) {
                 add(name);
                 return true;
@@ -118,17 +123,45 @@ final class NameLists {
     }
 
     private boolean isFull() {
-        return read >= MAX_READ || chars >= MAX_CHARS;
+        return read >= MAX_READ || cached >= MAX_CACHED || chars >= MAX_CHARS;
     }
 
-    private Optional<Part> next(Iterator<ObjectHandle> objects) {
-        read++;
+    private ObjectHandle next(Iterator<ObjectHandle> objects) {
         reached = new HandleIndex.Entry(reached.group(), objects.next());
-        return keys.part(reached.member());
+        return reached.member();
+    }
+
+    private Optional<Part> read(ObjectHandle object) {
+        read++;
+        return keys.part(object);
+    }
+
+    /** The name that the next object adds to a list of this kind; empty for none. */
+    private String nextName(Iterator<ObjectHandle> objects, NameKind kind) {
+        ObjectHandle handle = next(objects);
+        String known = cache.flatMap(it -> it.nameOf(handle, kind)).orElse(null);
+        if (known != null) {
+            cached++;
+            return known;
+        }
+        Part object = read(handle).filter(access::sees).orElse(null);
+        if (object == null) {
+            return "";
+        }
+        String name = kind == NameKind.KEY ? nameOfKey(object) : nameOfSecret(object);
+        // The name of a key without a label is that of a certificate, which can change by itself.
+        if (object.kind() == kind
+                && Owner.isShared(object.attributes())
+                && !object.label().isEmpty()) {
+            cache.ifPresent(
+                    it -> it.put(handle, kind, name, object.is(ObjectClass.PUBLIC_KEY) ? keys.mainOf(handle) : handle));
+        }
+        return name;
     }
 
     private void add(String name) {
-        if (!name.isEmpty() && names.add(name)) {
+        if (!name.isEmpty()) {
+            names.add(name);
             chars += name.length();
         }
     }
@@ -155,11 +188,16 @@ final class NameLists {
                 .orElse("");
     }
 
-    /** Empty unless the object is the current version of a secret below the folder. */
-    private String nameInFolder(Part object) {
-        String name = object.attributes().text(AttributeType.LABEL);
-        if (object.kind() != NameKind.SECRET || !isCurrent(object) || !name.startsWith(folder)) {
+    /** Empty unless the object is the current version of a secret. */
+    private String nameOfSecret(Part object) {
+        return object.kind() == NameKind.SECRET && isCurrent(object)
+                ? object.attributes().text(AttributeType.LABEL)
+                : "";
+    }
 
+    /** The secret or the subfolder that a name has in the folder; empty if it is not below that. */
+    private String inFolder(String name) {
+        if (!name.startsWith(folder)) {
             return "";
         }
         int slash = name.indexOf('/', folder.length());

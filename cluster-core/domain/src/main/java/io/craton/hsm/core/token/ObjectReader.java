@@ -41,6 +41,11 @@ public interface ObjectReader {
         return this;
     }
 
+    /** Empty if this reader keeps nothing between lists. */
+    default Optional<NameCache> names() {
+        return Optional.empty();
+    }
+
     /** The search terms as {@link StoredObject#terms} has them, for public and for private objects. */
     default List<Long> storedForms(List<Long> terms) {
         return terms;

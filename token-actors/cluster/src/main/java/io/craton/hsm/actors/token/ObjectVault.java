@@ -8,6 +8,7 @@ import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -17,6 +18,7 @@ import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.KeyCommand;
 import io.craton.hsm.core.token.KeyDecision;
+import io.craton.hsm.core.token.NameCache;
 import io.craton.hsm.core.token.NewObject;
 import io.craton.hsm.core.token.ObjectReader;
 import io.craton.hsm.core.token.StoredObject;
@@ -59,6 +61,7 @@ final class ObjectVault implements AutoCloseable {
     private final Sealer publicObjects;
     private final LoginKeys loginKeys;
     private final LinkedHashMap<Octets, Opened> opened = new LinkedHashMap<>();
+    private final NameCache names = new NameCache();
     private @Nullable DataKey dataKey;
     private @Nullable Octets openedFrom;
 
@@ -179,6 +182,11 @@ final class ObjectVault implements AutoCloseable {
             return Stream.concat(terms.stream(), blinded(terms).stream()).toList();
         }
 
+        @Override
+        public Optional<NameCache> names() {
+            return dataKey(state).flatMap(_ -> names.at(state.stamp()));
+        }
+
         private List<Long> blinded(List<Long> terms) {
             return dataKey(state)
                     .map(key -> terms.stream().map(key::blind).toList())
@@ -223,6 +231,10 @@ final class ObjectVault implements AutoCloseable {
 
     private Octets kept(StoredObject object, Attributes attributes) {
         return StoredAttributes.of(slot, object, attributes, keeper(object.isPrivate()));
+    }
+
+    void revoked(Revocation taken) {
+        names.follow(taken.fromStamp(), taken.toStamp(), taken.marks());
     }
 
     /** Call after each write, so that a data key which is no longer needed does not stay until the next read. */
@@ -312,6 +324,7 @@ final class ObjectVault implements AutoCloseable {
     @Override
     public void close() {
         opened.clear();
+        names.clear();
         openedFrom = null;
         if (dataKey != null) {
             dataKey.close();

@@ -103,6 +103,7 @@ public final class TokenActor extends AbstractBehavior<TokenMessage> {
         this.vault = new ObjectVault(slot, key, environment.loginSecrets().keysOf(slot));
         this.revocations = new Revocations(
                 tenure.term(), tenure.sinceNanos(), new LeaseHolders(environment, slot, tenure, self), mailbox);
+        revocations.showTo(vault::revoked);
         this.searches = new SearchLeases(environment, slot, tenure, vault, mailbox);
         this.leader = new TokenLeader(new Host(), revocations, RequestQueue.Limits.DEFAULT);
         this.requests = new TokenRequests(
