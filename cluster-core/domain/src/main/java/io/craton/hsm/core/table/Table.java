@@ -63,6 +63,11 @@ public final class Table<K, V> extends AbstractMap<K, V> {
 
     private final int size;
 
+    private record Found<V>(Octets key, Optional<V> value) {}
+
+    /** Describing a key asks for the same record several times in a row. Threads may overwrite each other's. */
+    private @Nullable Found<V> lastFound;
+
     private Table(
             Layout<K, V> layout, @Nullable RecordSource source, PSortedMap<Octets, Optional<V>> changes, int size) {
         this.layout = layout;
@@ -104,7 +109,15 @@ public final class Table<K, V> extends AbstractMap<K, V> {
     public Optional<V> find(K key) {
         Octets stored = storedKey(key);
         Optional<V> changed = changes.get(stored);
-        return changed != null ? changed : read(stored).map(it -> value(stored, it));
+        if (changed != null) {
+            return changed;
+        }
+        Found<V> found = lastFound;
+        if (found == null || found.key.compareTo(stored) != 0) {
+            found = new Found<>(stored, read(stored).map(it -> value(stored, it)));
+            lastFound = found;
+        }
+        return found.value;
     }
 
     @Override

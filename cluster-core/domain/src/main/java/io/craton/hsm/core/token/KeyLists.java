@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Lists keys and objects for one requester, in pages that each fit in one message between nodes. Pure. */
 final class KeyLists {
@@ -238,12 +239,20 @@ final class KeyLists {
 
     /** A key is listed once, in the place of its first object that has one of the terms. */
     private boolean isFirstWith(ObjectHandle object, List<Long> terms) {
-        return keys.seriesOf(object).stream()
-                .flatMap(version -> keys.partsOf(version.key()).stream())
-                .filter(part -> !Collections.disjoint(
-                        ObjectCatalog.decode(state.outline(part).orElseThrow().terms()), terms))
-                .findFirst()
-                .equals(Optional.of(object));
+        ObjectHandle main = keys.mainOf(object);
+        Stream<ObjectHandle> mains = keys.hasSeveralVersions(main)
+                ? keys.versions()
+                        .bySeries()
+                        .members(keys.versionOf(main).series().value())
+                : Stream.of(main);
+        return (main.equals(object) && keys.versions().isOldest(main))
+                || mains.flatMap(version -> keys.partsOf(version).stream())
+                        .filter(part -> !Collections.disjoint(
+                                ObjectCatalog.decode(
+                                        state.outline(part).orElseThrow().terms()),
+                                terms))
+                        .findFirst()
+                        .equals(Optional.of(object));
     }
 
     private boolean isSearched(ObjectHandle main, String text) {
