@@ -36,7 +36,7 @@ import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.feature.Feature;
 import io.craton.hsm.core.hsm.HsmService;
 import io.craton.hsm.core.id.SlotId;
-import io.craton.hsm.core.token.TokenConversion;
+import io.craton.hsm.core.key.rules.TokenConversion;
 import io.craton.hsm.crypto.CryptoModule;
 import io.craton.hsm.crypto.custody.KeyCustodian;
 import io.craton.hsm.crypto.custody.SoftwareCustodian;

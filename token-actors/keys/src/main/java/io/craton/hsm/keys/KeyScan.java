@@ -1,5 +1,6 @@
 package io.craton.hsm.keys;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.hsm.KeyRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
@@ -7,7 +8,6 @@ import io.craton.hsm.core.key.KeyGroup;
 import io.craton.hsm.core.key.KeyPage;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.core.key.TokenPage;
-import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenAccess;
 import io.craton.hsm.keys.token.TokenKeyAccess;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ public record KeyScan<T>(List<T> items, Optional<ObjectHandle> next) {
         SearchPage last = token.scan(
                 after,
                 at -> {
-                    SearchPage page = token.ask(new KeyRequest.Search(token.scope(), KeyWording.utf8(label), at));
+                    SearchPage page = token.ask(new KeyRequest.Search(token.scope(), Octets.utf8(label), at));
                     ObjectHandle reached = at;
                     for (SearchPage.Hit hit : page.hits()) {
                         if (items.size() >= limit) {

@@ -27,7 +27,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.secret.VersionedSecrets;
-import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.use.KeyOperations;
 import java.time.Duration;
 import java.util.List;
@@ -163,7 +162,7 @@ class DisabledKeysTest {
     void keepsApplicationsFromRenamingWhatAnOperatorHasDisabled() {
         change(OPERATOR, new KeyChange.SetHold(KeyHold.OPERATOR, true));
         Attributes label = Attributes.builder()
-                .put(AttributeType.LABEL, KeyWording.utf8("other"))
+                .put(AttributeType.LABEL, Octets.utf8("other"))
                 .build();
 
         assertRefused(

@@ -149,13 +149,13 @@ class KeyServiceTest {
     @Test
     void keepsTheVersionsOfASecret() {
         VersionedSecrets secrets = keys.secrets();
-        Key first = secrets.create("db/password", KeyWording.utf8("one"));
+        Key first = secrets.create("db/password", Octets.utf8("one"));
 
-        Key second = secrets.addVersion(first, KeyWording.utf8("two"));
+        Key second = secrets.addVersion(first, Octets.utf8("two"));
 
         assertThat(second.versions().stream().map(secrets::read))
-                .containsExactly(KeyWording.utf8("one"), KeyWording.utf8("two"));
-        assertThat(refusal(() -> secrets.addVersion(first, KeyWording.utf8("lost update")))
+                .containsExactly(Octets.utf8("one"), Octets.utf8("two"));
+        assertThat(refusal(() -> secrets.addVersion(first, Octets.utf8("lost update")))
                         .kind())
                 .isEqualTo(ProblemKind.CONFLICT);
         assertThat(keys.list("db/").keys()).extracting(Key::name).containsExactly("db/password");
@@ -167,7 +167,7 @@ class KeyServiceTest {
     void appliesTheGrantsOfItsPrincipal() {
         keys.generate("hidden", KeySpec.named("aes"), KeyProperties.DEFAULT);
         keys.generate("shop-data", KeySpec.named("aes"), KeyProperties.DEFAULT);
-        keys.secrets().create("shop-password", KeyWording.utf8("one"));
+        keys.secrets().create("shop-password", Octets.utf8("one"));
         KeyService shop = as("shop", "slot=0 label=shop-* allow=use");
         Key key = shop.find(KeySelector.name("shop-data"));
 

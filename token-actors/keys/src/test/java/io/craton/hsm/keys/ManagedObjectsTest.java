@@ -23,7 +23,6 @@ import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ManagedObjects;
 import io.craton.hsm.keys.managed.ObjectChange;
 import io.craton.hsm.keys.managed.ObjectSettings;
-import io.craton.hsm.keys.token.KeyWording;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -162,8 +161,7 @@ class ManagedObjectsTest {
 
     private static ObjectSettings revision(long number) {
         ObjectSettings settings = new ObjectSettings(ObjectClass.SECRET_KEY);
-        settings.metadata(
-                new ObjectMetadata(number, List.of(ObjectMetadata.term(KeyWording.utf8("tape"))), NOTE, NOTE));
+        settings.metadata(new ObjectMetadata(number, List.of(ObjectMetadata.term(Octets.utf8("tape"))), NOTE, NOTE));
         return settings;
     }
 }

@@ -210,7 +210,12 @@ public record KeyLifecycles(
         return with(next);
     }
 
-    private ObjectHandle mainOf(ObjectHandle object) {
+    /** All versions of the key of a main part, oldest first. */
+    public List<VersionRecord> seriesOf(ObjectHandle main) {
+        return versions.seriesOf(versions.of(main).orElseGet(() -> VersionRecord.first(main, 1)));
+    }
+
+    public ObjectHandle mainOf(ObjectHandle object) {
         return parts.of(object).map(PartRecord::main).orElse(object);
     }
 

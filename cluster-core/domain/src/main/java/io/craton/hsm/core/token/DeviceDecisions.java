@@ -81,7 +81,8 @@ public final class DeviceDecisions {
     }
 
     /** Refuses a decision that stores keys which the ledger does not admit. A retry still gets its first result. */
-    static Decision<TokenEvent> admitted(TokenState state, List<NewObject> objects, Decision<TokenEvent> decision) {
+    public static Decision<TokenEvent> admitted(
+            TokenState state, List<NewObject> objects, Decision<TokenEvent> decision) {
         return decision instanceof Decision.Accepted<TokenEvent> it
                         && !it.events().isEmpty()
                         && !objects.stream()

@@ -88,7 +88,7 @@ public record EncryptionLedger(Salt salt, Table<Octets, Long> counts, Table<Octe
         return left(usedBy(key), limit) <= 0;
     }
 
-    boolean isAnyExhausted(long limit) {
+    public boolean isAnyExhausted(long limit) {
         return !byCount.isEmpty()
                 && byCount.from(rank(left(0, limit), Octets.EMPTY)).findAny().isPresent();
     }

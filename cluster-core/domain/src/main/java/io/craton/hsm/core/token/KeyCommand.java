@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A change of a key, which {@link TokenMachine#decide} decides. The result lists the objects that it has created or
+ * A change of a key, which the token's leader decides. The result lists the objects that it has created or
  * destroyed, or whose state it covers.
  */
 public sealed interface KeyCommand {
@@ -162,7 +162,7 @@ public sealed interface KeyCommand {
             this(by, KeyTarget.of(key), options, plan, objects, plan.isEmpty(), false);
         }
 
-        List<KeyEdit> edits() {
+        public List<KeyEdit> edits() {
             return options.map(VersionOptions::edits).orElse(List.of());
         }
 

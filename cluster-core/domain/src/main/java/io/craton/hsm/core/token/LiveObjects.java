@@ -46,7 +46,7 @@ public final class LiveObjects extends AbstractMap<ObjectHandle, StoredObject> {
         return new AbstractSet<>() {
             @Override
             public Iterator<Map.Entry<ObjectHandle, StoredObject>> iterator() {
-                return after(TokenKeys.START).iterator();
+                return after(new ObjectHandle(0)).iterator();
             }
 
             @Override

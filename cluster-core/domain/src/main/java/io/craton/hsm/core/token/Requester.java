@@ -47,7 +47,7 @@ public record Requester(
      */
     public record Unattended(String serial, RequestId request) {
         /** No session keeps the result, so the token remembers it like that of a client's request with an ID. */
-        ClientChange asChange() {
+        public ClientChange asChange() {
             Octets caller =
                     new FieldDigest().add(request.application().owner().value()).finish();
             Octets id = new FieldDigest()
@@ -60,12 +60,12 @@ public record Requester(
     }
 
     /** See {@code KeyScope.canBeUser}. */
-    boolean canBeUser() {
+    public boolean canBeUser() {
         return session.isPresent() || unattended.isPresent();
     }
 
     /** Empty without a session. */
-    Optional<TokenEvent.Cause> cause() {
+    public Optional<TokenEvent.Cause> cause() {
         return session.map(InSession::cause);
     }
 

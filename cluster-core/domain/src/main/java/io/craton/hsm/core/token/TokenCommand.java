@@ -141,6 +141,9 @@ public sealed interface TokenCommand {
      */
     record BlankToken(String serial, RequestId by) implements TokenCommand {}
 
+    /** The commands that follow the rules about keys. */
+    sealed interface OfObjects extends TokenCommand {}
+
     /** An operator's deletion of the token with this serial number, or what follows it. Idempotent. */
     sealed interface OfDeletion extends TokenCommand {
         String serial();
@@ -206,7 +209,7 @@ public sealed interface TokenCommand {
      */
     record CreateObjects(
             Cause cause, SessionHandle session, List<NewObject> objects, UserAndTime by, List<String> grants)
-            implements Requested {
+            implements Requested, OfObjects {
         /** A creation that joins only the keys of the same creator. */
         public CreateObjects(Cause cause, SessionHandle session, List<NewObject> objects, UserAndTime by) {
             this(cause, session, objects, by, List.of());
@@ -220,7 +223,7 @@ public sealed interface TokenCommand {
     }
 
     /** Changes a key at the leader's time. */
-    record ChangeKey(KeyCommand command, Optional<ClientChange> client, KeyClock clock) implements TokenCommand {
+    record ChangeKey(KeyCommand command, Optional<ClientChange> client, KeyClock clock) implements OfObjects {
         /** For a request without an ID. */
         public ChangeKey(KeyCommand command, KeyClock clock) {
             this(command, Optional.empty(), clock);
@@ -231,15 +234,15 @@ public sealed interface TokenCommand {
      * Announces a copy of a key, or a token backup up to an object. Idempotent. Refused with OBJECT_HANDLE_INVALID for a
      * copy of nothing.
      */
-    record Duplicate(ObjectHandle object, boolean isBackup) implements TokenCommand {}
+    record Duplicate(ObjectHandle object, boolean isBackup) implements OfObjects {}
 
     /** Adds a node's counts to the key statistics. Idempotent. */
-    record ReportUses(UsageReport report) implements TokenCommand {}
+    record ReportUses(UsageReport report) implements OfObjects {}
 
-    record ChangeObject(Cause cause, SessionHandle session, StoredObject object) implements Requested {}
+    record ChangeObject(Cause cause, SessionHandle session, StoredObject object) implements Requested, OfObjects {}
 
     record DestroyObject(Cause cause, SessionHandle session, ObjectHandle object, UserAndTime by)
-            implements Requested {}
+            implements Requested, OfObjects {}
 
     /** The purpose of a PIN check. */
     sealed interface PinUse {

@@ -208,7 +208,7 @@ public sealed interface TokenEvent {
     /**
      * The objects of some deletions are back, with what was recorded about them.
      *
-     * @param epoch see {@link LimitDecisions}
+     * @param epoch see {@link io.craton.hsm.core.limit.LimitLedger#epoch}
      */
     record ObjectsUndeleted(List<ObjectHandle> objects, long epoch) implements KeyEvent {
         @Override

@@ -6,7 +6,6 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
-import io.craton.hsm.core.key.KeyLifecycles;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import io.craton.hsm.core.token.TokenState.Identity;
 import io.craton.hsm.core.token.TokenState.Initialization;
@@ -64,7 +63,7 @@ final class TokenEvolution {
             case TokenEvent.EncryptionsReserved it ->
                 state.withEncryptions(
                         state.encryptions().with(it.key(), it.first() + it.count(), TokenLimits.MAX_COUNTED_KEYS));
-            case TokenEvent.KeyEvent it -> keyChanged(state, it);
+            case TokenEvent.KeyEvent it -> KeyEvolution.changed(state, it);
             case TokenEvent.ObjectsCreated it -> objectsCreated(state, it);
             case TokenEvent.ObjectChanged it ->
                 remember(state.withObjects(List.of(it.object())), it.cause(), Result.NOTHING)
@@ -201,51 +200,7 @@ final class TokenEvolution {
                 .orElse(after);
     }
 
-    private static TokenState keyChanged(TokenState state, TokenEvent.KeyEvent event) {
-        KeyLifecycles keys = state.lifecycles();
-        TokenState next = switch (event) {
-            case TokenEvent.PartsRecorded it -> state.withLifecycles(keys.withParts(it.parts()));
-            case TokenEvent.PartsDestroyed it -> without(state, it.objects());
-            case TokenEvent.ObjectsDeleted it -> DeletedObjects.deleted(state, it.deletion());
-            case TokenEvent.ObjectsUndeleted it -> DeletedObjects.undeleted(state, it);
-            case TokenEvent.DeletionsErased it -> DeletedObjects.erased(state, it.deletions());
-            case TokenEvent.CopyLinked it -> CopyDecisions.evolve(state, it);
-            case TokenEvent.OriginalReplaced it -> CopyDecisions.evolve(state, it);
-            case TokenEvent.AuthorsRecorded it -> Authorship.evolve(state, it);
-            case TokenEvent.Converted it -> state.withObjects(it.objects()).withLifecycles(keys.with(it.progress()));
-            case TokenEvent.KeyRotated it -> keyRotated(state, it);
-            case TokenEvent.KeyStatesChanged it -> KeyStateDecisions.evolve(state, it);
-            case TokenEvent.HoldChanged it -> KeyStateDecisions.evolve(state, it);
-            case TokenEvent.ConstraintsChanged it -> EditDecisions.evolve(state, it);
-            case TokenEvent.SettingsChanged it -> state.withLifecycles(keys.with(it.settings()));
-            case TokenEvent.AttributesChanged it -> state.withObjects(it.objects());
-            case TokenEvent.LimitsChanged it -> LimitDecisions.evolve(state, it.change());
-            case TokenEvent.DeletionScheduled it ->
-                state.withLifecycles(keys.with(keys.versions().withDeletion(it.series(), it.deletion())));
-            case TokenEvent.Duplicated it ->
-                state.withLifecycles(keys.with(keys.duplicates().with(it.object(), it.isBackup())));
-            case TokenEvent.DeviceLedgerChanged it ->
-                state.withLifecycles(keys.with(keys.devices().with(it.device(), it.noted(), it.forgotten())));
-            case TokenEvent.ObjectFetched it -> state.withUsage(state.usage().withFetched(it.object()));
-            case TokenEvent.KeysOutdated _ -> state.restamped();
-            case TokenEvent.RequestRemembered it -> Repetitions.evolve(state, it);
-            case TokenEvent.KeyRequestDone it -> remember(state, it.cause(), new Result.Objects(it.objects()));
-        };
-        return event.revoked().isEmpty() ? next : next.restamped();
-    }
-
-    private static TokenState keyRotated(TokenState state, TokenEvent.KeyRotated it) {
-        List<ObjectHandle> created = it.objects().stream()
-                .map(StoredObject::handle)
-                .filter(handle -> !state.objects().containsKey(handle))
-                .toList();
-        UsageLedger usage =
-                it.creator().map(by -> state.usage().withCreated(created, by)).orElse(state.usage());
-        TokenState next = stored(state.withUsage(usage), it.objects());
-        return next.withLifecycles(next.lifecycles().withVersions(it.versions()));
-    }
-
-    private static TokenState without(TokenState state, List<ObjectHandle> destroyed) {
+    static TokenState without(TokenState state, List<ObjectHandle> destroyed) {
         TokenState rest = state;
         for (ObjectHandle object : destroyed) {
             DeviceLedger devices = rest.lifecycles().devices();
@@ -259,7 +214,7 @@ final class TokenEvolution {
         return rest;
     }
 
-    private static TokenState stored(TokenState state, List<StoredObject> written) {
+    static TokenState stored(TokenState state, List<StoredObject> written) {
         long counter = state.objectCounter();
         DeviceLedger devices = state.lifecycles().devices();
         for (StoredObject object : written) {
@@ -294,7 +249,7 @@ final class TokenEvolution {
         return state.with(id, change.apply(state.application(id).orElse(ApplicationState.NEW)));
     }
 
-    private static TokenState remember(TokenState state, Cause cause, Result result) {
+    static TokenState remember(TokenState state, Cause cause, Result result) {
         RecordedResult recorded = new RecordedResult(result, cause.content());
         return update(
                 state,

@@ -2,13 +2,11 @@ package io.craton.hsm.core.token;
 
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ApplicationId;
-import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.ResidencyName;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
-import io.craton.hsm.core.key.KeyRefusal;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * The state machine of a token. It is a pure function: the same state and command produce the same events on every
@@ -26,13 +24,18 @@ import java.util.stream.Stream;
 public final class TokenMachine {
     private TokenMachine() {}
 
-    /** Decides a command that depends on no attributes. */
-    public static Decision<TokenEvent> decide(TokenState state, TokenCommand command) {
-        return decide(state, command, ObjectReader.NONE);
+    /** Accepted without events if the request is new, and otherwise its first result or a refusal. */
+    public static Decision<TokenEvent> earlier(TokenState state, Cause cause) {
+        return decide(state, new TokenCommand.FindResult(cause), _ -> Decision.unchanged());
     }
 
-    /** Decides {@code command}. The state changes only through the returned events. */
-    public static Decision<TokenEvent> decide(TokenState state, TokenCommand command, ObjectReader reader) {
+    /**
+     * Decides {@code command}. The state changes only through the returned events.
+     *
+     * @param objects decides a new request about objects
+     */
+    public static Decision<TokenEvent> decide(
+            TokenState state, TokenCommand command, Function<TokenCommand.OfObjects, Decision<TokenEvent>> objects) {
         if (command instanceof TokenCommand.Requested requested) {
             Optional<RecordedResult> earlier = state.resultOf(requested.cause().request());
             if (earlier.isPresent()) {
@@ -94,23 +97,8 @@ public final class TokenMachine {
             case TokenCommand.ConfigureToken it -> TokenManagement.configure(state, it);
             case TokenCommand.ReserveEncryptions it -> EncryptionLedger.reserve(state, it);
             case TokenCommand.FindResult _ -> Decision.unchanged();
-            case TokenCommand.CreateObjects it ->
-                DeviceDecisions.admitted(state, it.objects(), createObjects(new TokenKeys(state, reader), it));
-            case TokenCommand.ChangeKey it -> decideKey(state, it, reader).decision();
-            case TokenCommand.Duplicate it -> KeyStateDecisions.duplicate(state, it.object(), it.isBackup());
-            case TokenCommand.ReportUses it ->
-                state.identity().isEmpty() || state.usage().has(it.report())
-                        ? Decision.unchanged()
-                        : Decision.<TokenEvent>accepted(new TokenEvent.UsesReported(it.report()), Result.NOTHING)
-                                .followedBy(new OverlapDecisions(new TokenKeys(state, reader)).postponing(it.report()));
-            case TokenCommand.ChangeObject it -> changeObject(new TokenKeys(state, reader), it);
-            case TokenCommand.DestroyObject it -> destroyObject(new TokenKeys(state, reader), it);
+            case TokenCommand.OfObjects it -> objects.apply(it);
         };
-    }
-
-    /** As {@link #decide}, with what the answer to the command needs. */
-    public static KeyDecision decideKey(TokenState state, TokenCommand.ChangeKey command, ObjectReader reader) {
-        return KeyTransaction.decide(new TokenKeys(state, reader), command);
     }
 
     /**
@@ -390,82 +378,8 @@ public final class TokenMachine {
         return new Decision.Accepted<>(events, Result.NOTHING);
     }
 
-    private static Decision<TokenEvent> createObjects(TokenKeys keys, TokenCommand.CreateObjects it) {
-        boolean anyPrivate = it.objects().stream().anyMatch(NewObject::isPrivate);
-        PartDecisions.Creator creator = new PartDecisions.Creator(it.by(), it.grants(), Optional.of(it.cause()));
-        return mayWrite(keys.state(), it.application(), it.session(), anyPrivate)
-                .map(Decision::<TokenEvent>refused)
-                .orElseGet(() -> PartDecisions.create(keys, creator, it.objects(), Optional.empty()));
-    }
-
-    private static Decision<TokenEvent> changeObject(TokenKeys keys, TokenCommand.ChangeObject it) {
-        TokenState state = keys.state();
-        if (!state.hasSession(it.application(), it.session())) {
-            return Decision.refused(Fault.SESSION_HANDLE_INVALID);
-        }
-        Optional<StoredObject> current =
-                visible(state, it.application(), it.object().handle());
-        if (current.isEmpty()) {
-            return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
-        }
-        Optional<KeyRefusal> stop =
-                state.lifecycles().stopByOperator(it.object().handle());
-        if (stop.isPresent()) {
-            return Decision.refused(stop.get());
-        }
-        boolean isPrivate = current.get().isPrivate() || it.object().isPrivate();
-        Optional<Fault> fault = mayWrite(state, it.application(), it.session(), isPrivate);
-        return fault.isPresent()
-                ? Decision.refused(fault.get())
-                : new NameDecisions(keys)
-                        .changeRefusal(it.object())
-                        .map(Decision::<TokenEvent>refused)
-                        .orElseGet(() -> Decision.accepted(
-                                new TokenEvent.ObjectChanged(it.cause(), it.object()), Result.NOTHING));
-    }
-
-    private static Decision<TokenEvent> destroyObject(TokenKeys keys, TokenCommand.DestroyObject it) {
-        TokenState state = keys.state();
-        if (!state.hasSession(it.application(), it.session())) {
-            return Decision.refused(Fault.SESSION_HANDLE_INVALID);
-        }
-        Optional<StoredObject> current = visible(state, it.application(), it.object());
-        if (current.isEmpty()) {
-            return Decision.refused(Fault.OBJECT_HANDLE_INVALID);
-        }
-        Optional<KeyRefusal> protection =
-                state.lifecycles().protection(it.object(), it.by().user().isOperator());
-        if (protection.isPresent()) {
-            return Decision.refused(protection.get());
-        }
-        Optional<Fault> fault =
-                mayWrite(state, it.application(), it.session(), current.get().isPrivate());
-        return fault.isPresent()
-                ? Decision.refused(fault.get())
-                : keys.lossOfObject(it.object())
-                        .map(Decision::<TokenEvent>refused)
-                        .orElseGet(() -> destroyed(keys, it));
-    }
-
-    /** The last event only keeps the result for a retry. */
-    private static Decision<TokenEvent> destroyed(TokenKeys keys, TokenCommand.DestroyObject it) {
-        Decision<TokenEvent> deletion = new DeletionDecisions(keys)
-                .deleteObject(it.object(), it.by())
-                .followedBy(Stream.of(new TokenEvent.ObjectDestroyed(it.cause(), it.object())));
-        return deletion instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _)
-                ? new Decision.Accepted<>(events, Result.NOTHING)
-                : deletion;
-    }
-
-    /** A private object does not exist for an application whose user is not logged in (PKCS#11 3.2, section 5.6). */
-    private static Optional<StoredObject> visible(TokenState state, ApplicationId application, ObjectHandle handle) {
-        return state.object(handle)
-                .filter(object ->
-                        !object.isPrivate() || state.login(application).equals(Optional.of(Role.USER)));
-    }
-
     /** Who may write token objects: a read-write session, and for private objects a logged-in user (PKCS#11 3.2, section 5.6). */
-    static Optional<Fault> mayWrite(
+    public static Optional<Fault> mayWrite(
             TokenState state, ApplicationId application, SessionHandle session, boolean isPrivate) {
         Optional<Fault> fault = needsReadWrite(state, application, session);
         if (fault.isPresent()) {

@@ -203,7 +203,7 @@ public record TokenState(
     }
 
     /** As {@link #outline}, also of a deleted object. */
-    Optional<StoredObject> storedOutline(ObjectHandle handle) {
+    public Optional<StoredObject> storedOutline(ObjectHandle handle) {
         return outlines.find(handle).or(() -> stored.find(handle));
     }
 
@@ -413,7 +413,7 @@ public record TokenState(
         return copy(it -> it.usage = changed);
     }
 
-    TokenState withLifecycles(KeyLifecycles changed) {
+    public TokenState withLifecycles(KeyLifecycles changed) {
         return copy(it -> it.lifecycles = changed);
     }
 

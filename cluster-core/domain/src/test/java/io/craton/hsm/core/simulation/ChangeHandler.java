@@ -5,6 +5,8 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.leader.RevokedAccess;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.EncryptionLedger;
@@ -12,7 +14,6 @@ import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
-import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +54,7 @@ final class ChangeHandler {
     }
 
     private void change(Cause cause, ClientOperation operation, TokenCommand command, Consumer<Reply> replyTo) {
-        host.change(now -> TokenMachine.decide(now, command), (history, decided) -> {
+        host.change(now -> KeyMachine.decide(now, command, ObjectReader.NONE), (history, decided) -> {
             Decision<TokenEvent> decision = decided.decision();
             Runnable reply = () -> node.delicately(0, _ -> replyTo.accept(shown(cause, operation, decision, history)));
             if (decision instanceof Decision.Accepted<TokenEvent>(var _, Result.TryCounted _)
@@ -115,8 +116,10 @@ final class ChangeHandler {
         host.change(
                 now -> {
                     Decision<TokenEvent> decision = session(now, it)
-                            .map(session -> TokenMachine.decide(
-                                    now, new TokenCommand.Attach(it.application(), session, it.residency())))
+                            .map(session -> KeyMachine.decide(
+                                    now,
+                                    new TokenCommand.Attach(it.application(), session, it.residency()),
+                                    ObjectReader.NONE))
                             .orElse(Decision.refused(Fault.SESSION_HANDLE_INVALID));
                     if (world.deviates(Deviation.ATTACHED_BEFORE_COMMITTED)) {
                         attached(now, it, decision);
@@ -155,7 +158,7 @@ final class ChangeHandler {
                 : new TokenCommand.Detach(it.application(), it.residency());
         Message done = new Message.Replied(it.ask(), new Reply.Done(Result.NOTHING));
         host.change(
-                now -> TokenMachine.decide(now, command),
+                now -> KeyMachine.decide(now, command, ObjectReader.NONE),
                 (_, decided) -> host.leader()
                         .answer(decided, RevokedAccess.mayRevoke(command), () -> host.reply(it.node(), done)));
     }
@@ -164,8 +167,8 @@ final class ChangeHandler {
         boolean isHasty = world.deviates(Deviation.RESERVED_BEFORE_COMMITTED);
         host.change(
                 now -> {
-                    Decision<TokenEvent> decision =
-                            TokenMachine.decide(now, new TokenCommand.ReserveEncryptions(it.key(), World.ENCRYPTIONS));
+                    Decision<TokenEvent> decision = KeyMachine.decide(
+                            now, new TokenCommand.ReserveEncryptions(it.key(), World.ENCRYPTIONS), ObjectReader.NONE);
                     if (isHasty) {
                         reserved(now, it, decision);
                     }

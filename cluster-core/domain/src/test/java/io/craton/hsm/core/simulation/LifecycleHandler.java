@@ -3,19 +3,19 @@ package io.craton.hsm.core.simulation;
 import io.craton.hsm.core.fault.Outcome;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.VersionOptions;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.LimitDecisions;
+import io.craton.hsm.core.key.rules.PlainObjects;
 import io.craton.hsm.core.limit.BlockRequest;
 import io.craton.hsm.core.limit.LimitedKey;
 import io.craton.hsm.core.limit.UseBlock;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.KeyCommand;
-import io.craton.hsm.core.token.LimitDecisions;
-import io.craton.hsm.core.token.PlainObjects;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
-import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,7 @@ final class LifecycleHandler {
                         by, it.key(), Optional.of(terms(state, it.terms())), Optional.empty(), List.of(it.successor()));
         };
         KeyClock clock = new KeyClock(world.clusterMillis(), true, 0);
-        return TokenMachine.decide(state, new TokenCommand.ChangeKey(command, clock), new PlainObjects(state));
+        return KeyMachine.decide(state, new TokenCommand.ChangeKey(command, clock), new PlainObjects(state));
     }
 
     private VersionOptions terms(TokenState state, VersionOptions asked) {

@@ -15,6 +15,8 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import java.util.Set;
@@ -41,8 +43,10 @@ final class ContextLoginTest {
         life.withContextLogin(1);
         life.done(use(1, INPUT));
         TokenState recovered = TokenStateCodec.decode(TokenStateCodec.encode(life.state()));
-        assertThat(TokenMachine.decide(recovered, use(1, INPUT))).isEqualTo(Decision.unchanged());
-        assertThat(TokenMachine.decide(recovered, use(1, OTHER_INPUT))).isEqualTo(NOT_LOGGED_IN);
+        assertThat(KeyMachine.decide(recovered, use(1, INPUT), ObjectReader.NONE))
+                .isEqualTo(Decision.unchanged());
+        assertThat(KeyMachine.decide(recovered, use(1, OTHER_INPUT), ObjectReader.NONE))
+                .isEqualTo(NOT_LOGGED_IN);
         assertThat(spend(2, INPUT)).isEqualTo(NOT_LOGGED_IN);
     }
 
@@ -114,7 +118,7 @@ final class ContextLoginTest {
         assertThat(life.done(next)).isEqualTo(new Result.Failed(Fault.PIN_LOCKED));
         assertThat(life.state().login(APP)).isEmpty();
         assertThat(life.state().stamp()).isGreaterThan(stamp);
-        assertThat(TokenMachine.decide(life.state(), next))
+        assertThat(KeyMachine.decide(life.state(), next, ObjectReader.NONE))
                 .isEqualTo(new Decision.Repeated<>(new Result.Failed(Fault.PIN_LOCKED), false));
     }
 
@@ -136,10 +140,11 @@ final class ContextLoginTest {
     }
 
     private Decision<TokenEvent> spend(long use, Octets input) {
-        return TokenMachine.decide(life.state(), use(use, input));
+        return KeyMachine.decide(life.state(), use(use, input), ObjectReader.NONE);
     }
 
     private Decision<TokenEvent> spend(ApplicationId application, SessionHandle session, ObjectHandle key, long at) {
-        return TokenMachine.decide(life.state(), new TokenCommand.SpendLogin(application, session, key, 1, INPUT, at));
+        return KeyMachine.decide(
+                life.state(), new TokenCommand.SpendLogin(application, session, key, 1, INPUT, at), ObjectReader.NONE);
     }
 }

@@ -17,6 +17,8 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.memory.TokenFootprint;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.time.ClusterTime;
@@ -80,9 +82,10 @@ final class DeviceDecisionsTest {
     }
 
     private Decision<TokenEvent> store(NewObject object) {
-        return apply(TokenMachine.decide(
+        return apply(KeyMachine.decide(
                 token.state(),
-                new TokenCommand.CreateObjects(token.next(APP), session, List.of(object), TokenBuilder.BY)));
+                new TokenCommand.CreateObjects(token.next(APP), session, List.of(object), TokenBuilder.BY),
+                ObjectReader.NONE));
     }
 
     private void assertPending(Stage... stages) {

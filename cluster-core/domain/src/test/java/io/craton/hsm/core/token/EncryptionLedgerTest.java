@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.rules.KeyDriver;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.mechanism.KeyType;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -25,7 +28,7 @@ final class EncryptionLedgerTest {
     }
 
     private static Decision<TokenEvent> reserve(TokenState state, Octets key, long limit) {
-        return TokenMachine.decide(state, new TokenCommand.ReserveEncryptions(key, limit));
+        return KeyMachine.decide(state, new TokenCommand.ReserveEncryptions(key, limit), ObjectReader.NONE);
     }
 
     private static TokenEvent.EncryptionsReserved reserved(Decision<TokenEvent> decision) {

@@ -14,6 +14,8 @@ import io.craton.hsm.core.id.ApplicationId;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import java.util.HashMap;
@@ -174,7 +176,7 @@ class PinLimitsTest {
     }
 
     private Decision<TokenEvent> decide(TokenCommand command) {
-        return TokenMachine.decide(life.state(), command);
+        return KeyMachine.decide(life.state(), command, ObjectReader.NONE);
     }
 
     private void failTimes(ApplicationId application, int times) {

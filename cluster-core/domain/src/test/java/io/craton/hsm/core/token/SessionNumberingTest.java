@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.core.codec.TokenStateCodec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.limit.LimitEvent;
 import io.craton.hsm.core.token.TokenEvent.Cause;
 import java.util.Random;
@@ -78,8 +80,8 @@ class SessionNumberingTest {
 
     private long open(long epoch) {
         TokenCommand command = new TokenCommand.OpenSession(cause(), true, "n1");
-        Decision<TokenEvent> decision =
-                new SessionNumbering(epoch, random::nextLong).open(state, it -> TokenMachine.decide(it, command));
+        Decision<TokenEvent> decision = new SessionNumbering(epoch, random::nextLong)
+                .open(state, it -> KeyMachine.decide(it, command, ObjectReader.NONE));
         long counter = ((Result.Session) apply(epoch, decision)).handle().counter();
         assertThat(state.sessionCounter()).isEqualTo(counter);
         return counter;

@@ -8,6 +8,7 @@ import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.rules.KeyDriver;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UserAndTime;

@@ -19,6 +19,9 @@ import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.Staging;
 import io.craton.hsm.core.key.VersionOptions;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
+import io.craton.hsm.core.key.rules.PlainObjects;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
@@ -256,7 +259,8 @@ final class TokenMachineTableTest {
                 .map(state -> "# " + state.getKey() + "\n"
                         + commands().entrySet().stream()
                                 .map(it -> it.getKey() + ": "
-                                        + shown(TokenMachine.decide(state.getValue(), it.getValue())) + "\n")
+                                        + shown(KeyMachine.decide(state.getValue(), it.getValue(), ObjectReader.NONE))
+                                        + "\n")
                                 .collect(Collectors.joining()))
                 .collect(Collectors.joining("\n"));
         Golden.verify(Path.of("src/test/resources/io/craton/hsm/core/token/decisions.txt"), table + rotationTable());
@@ -270,7 +274,7 @@ final class TokenMachineTableTest {
             rotations(state)
                     .forEach((what, command) -> table.append(what)
                             .append(": ")
-                            .append(shown(TokenMachine.decide(state, command, new PlainObjects(state))))
+                            .append(shown(KeyMachine.decide(state, command, new PlainObjects(state))))
                             .append('\n'));
         });
         return table.toString();
@@ -297,7 +301,7 @@ final class TokenMachineTableTest {
         token.evolve(new TokenEvent.ObjectsCreated(
                 Optional.of(token.next(APP)), List.of(secretKey(1).withHandle(PUBLIC_OBJECT)), TokenBuilder.BY));
         for (KeyCommand change : changes) {
-            Decision<TokenEvent> decision = TokenMachine.decide(
+            Decision<TokenEvent> decision = KeyMachine.decide(
                     token.state(), new TokenCommand.ChangeKey(change, CLOCK), new PlainObjects(token.state()));
             ((Decision.Accepted<TokenEvent>) decision).events().forEach(token::evolve);
         }
@@ -369,7 +373,7 @@ final class TokenMachineTableTest {
             if (state.identity().isPresent()) {
                 assertThat(foreign)
                         .as(name)
-                        .allSatisfy(command -> assertThat(TokenMachine.decide(state, command))
+                        .allSatisfy(command -> assertThat(KeyMachine.decide(state, command, ObjectReader.NONE))
                                 .isEqualTo(Decision.refused(Fault.SESSION_HANDLE_INVALID)));
             }
         });
@@ -379,14 +383,14 @@ final class TokenMachineTableTest {
     void repeatsEveryRequestWithItsFirstResultAndChangesNothing() {
         states().forEach((name, state) -> commands().forEach((what, command) -> {
             if (command instanceof TokenCommand.Requested requested
-                    && TokenMachine.decide(state, command)
+                    && KeyMachine.decide(state, command, ObjectReader.NONE)
                             instanceof Decision.Accepted<TokenEvent>(var events, Result result)
                     && !events.isEmpty()) {
                 TokenState after = state;
                 for (TokenEvent event : events) {
                     after = TokenMachine.evolve(after, event);
                 }
-                Decision<TokenEvent> repeat = TokenMachine.decide(after, command);
+                Decision<TokenEvent> repeat = KeyMachine.decide(after, command, ObjectReader.NONE);
                 Decision<TokenEvent> expected = result instanceof Result.TryCounted
                         ? new Decision.Accepted<>(List.of(), result)
                         : new Decision.Repeated<>(result, false);

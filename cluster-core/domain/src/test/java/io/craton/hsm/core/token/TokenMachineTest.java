@@ -17,6 +17,8 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
 import io.craton.hsm.core.token.TokenEvent.Cause;
@@ -96,7 +98,8 @@ final class TokenMachineTest {
     @Test
     void decidesWithoutChangingAnythingAndAlikeEveryTime() {
         for (TokenWalk.Step step : TokenWalk.of(7, 500)) {
-            assertThat(TokenMachine.decide(step.before(), step.command())).isEqualTo(step.decision());
+            assertThat(KeyMachine.decide(step.before(), step.command(), ObjectReader.NONE))
+                    .isEqualTo(step.decision());
         }
     }
 
@@ -172,7 +175,8 @@ final class TokenMachineTest {
         TokenCommand login = new TokenCommand.LogIn(request, FIRST, Role.USER, LOGIN_KEY);
         Result refused = new Result.Failed(Fault.SESSION_HANDLE_INVALID);
         assertThat(life.done(login)).isEqualTo(refused);
-        assertThat(TokenMachine.decide(life.state(), login)).isEqualTo(new Decision.Repeated<>(refused, false));
+        assertThat(KeyMachine.decide(life.state(), login, ObjectReader.NONE))
+                .isEqualTo(new Decision.Repeated<>(refused, false));
         PinRecord pin = life.state().identity().orElseThrow().pin(Role.USER).orElseThrow();
         assertThat(pin).isEqualTo(PinRecord.fresh(pin.wrapped()));
     }
@@ -196,7 +200,7 @@ final class TokenMachineTest {
         Cause request = life.next(APP);
         life.done(countUserTry(request));
         TokenState recovered = TokenStateCodec.decode(TokenStateCodec.encode(life.state()));
-        assertThat(TokenMachine.decide(recovered, countUserTry(request)))
+        assertThat(KeyMachine.decide(recovered, countUserTry(request), ObjectReader.NONE))
                 .isEqualTo(new Decision.Accepted<>(List.of(), new Result.TryCounted()));
         assertThat(userTries(life)).isEqualTo(1);
     }
@@ -208,8 +212,10 @@ final class TokenMachineTest {
         life.done(countUserTry(request));
         life.done(new TokenCommand.FailPinTry(request));
         Decision<TokenEvent> failed = new Decision.Repeated<>(new Result.Failed(Fault.PIN_INCORRECT), false);
-        assertThat(TokenMachine.decide(life.state(), countUserTry(request))).isEqualTo(failed);
-        assertThat(TokenMachine.decide(life.state(), new TokenCommand.LogIn(request, FIRST, Role.USER, LOGIN_KEY)))
+        assertThat(KeyMachine.decide(life.state(), countUserTry(request), ObjectReader.NONE))
+                .isEqualTo(failed);
+        assertThat(KeyMachine.decide(
+                        life.state(), new TokenCommand.LogIn(request, FIRST, Role.USER, LOGIN_KEY), ObjectReader.NONE))
                 .isEqualTo(failed);
     }
 
@@ -252,10 +258,12 @@ final class TokenMachineTest {
             causes.add(life.next(APP));
             life.done(create(causes.get(i)));
         }
-        assertThat(TokenMachine.decide(life.state(), create(causes.getFirst()))).isInstanceOf(Decision.Repeated.class);
+        assertThat(KeyMachine.decide(life.state(), create(causes.getFirst()), ObjectReader.NONE))
+                .isInstanceOf(Decision.Repeated.class);
         life.done(create(life.next(APP)));
         assertRefused(life, create(causes.getFirst()), Fault.DEVICE_ERROR);
-        assertThat(TokenMachine.decide(life.state(), create(causes.get(1)))).isInstanceOf(Decision.Repeated.class);
+        assertThat(KeyMachine.decide(life.state(), create(causes.get(1)), ObjectReader.NONE))
+                .isInstanceOf(Decision.Repeated.class);
     }
 
     @Test
@@ -376,7 +384,7 @@ final class TokenMachineTest {
         life.done(new TokenCommand.End(APP, "node1"));
         assertThat(life.state().application(APP)).isEmpty();
         assertThat(life.state().loginKey()).isEmpty();
-        assertThat(TokenMachine.decide(life.state(), new TokenCommand.End(APP, "node1")))
+        assertThat(KeyMachine.decide(life.state(), new TokenCommand.End(APP, "node1"), ObjectReader.NONE))
                 .isEqualTo(Decision.unchanged());
     }
 
@@ -388,7 +396,7 @@ final class TokenMachineTest {
         life.done(new TokenCommand.OpenSession(cause, true, "node1"));
         TokenCommand repeated = new TokenCommand.OpenSession(cause, true, "node2");
         assertThat(life.done(repeated)).isEqualTo(new Result.Session(FIRST));
-        assertThat(TokenMachine.decide(life.state(), repeated))
+        assertThat(KeyMachine.decide(life.state(), repeated, ObjectReader.NONE))
                 .isEqualTo(new Decision.Repeated<>(new Result.Session(FIRST), false));
         life.done(new TokenCommand.Detach(APP, "node1"));
         assertThat(life.state().hasSession(APP, FIRST)).isTrue();
@@ -466,7 +474,7 @@ final class TokenMachineTest {
     }
 
     private static void assertRefused(TokenBuilder life, TokenCommand command, Fault fault) {
-        assertThat(TokenMachine.decide(life.state(), command)).isEqualTo(Decision.refused(fault));
+        assertThat(KeyMachine.decide(life.state(), command, ObjectReader.NONE)).isEqualTo(Decision.refused(fault));
     }
 
     /** Requests with the same number from two applications are different requests. */
@@ -487,14 +495,16 @@ final class TokenMachineTest {
         life.evolve(new TokenEvent.ObjectsCreated(Optional.of(creating), List.of(), TokenBuilder.BY));
 
         Cause destroying = new Cause(request, 0, Optional.of(Octets.ofHex("02020202020202020202020202020202")));
-        assertThat(TokenMachine.decide(
+        assertThat(KeyMachine.decide(
                         life.state(),
-                        new TokenCommand.DestroyObject(destroying, FIRST, PUBLIC_OBJECT, TokenBuilder.BY)))
+                        new TokenCommand.DestroyObject(destroying, FIRST, PUBLIC_OBJECT, TokenBuilder.BY),
+                        ObjectReader.NONE))
                 .isEqualTo(Decision.refused(Fault.REQUEST_NUMBER_REUSED));
         Result made = new Result.Objects(List.of());
-        assertThat(TokenMachine.decide(life.state(), new TokenCommand.FindResult(creating)))
+        assertThat(KeyMachine.decide(life.state(), new TokenCommand.FindResult(creating), ObjectReader.NONE))
                 .isEqualTo(new Decision.Repeated<>(made, true));
-        assertThat(TokenMachine.decide(life.state(), new TokenCommand.FindResult(new Cause(request, 0))))
+        assertThat(KeyMachine.decide(
+                        life.state(), new TokenCommand.FindResult(new Cause(request, 0)), ObjectReader.NONE))
                 .as("of before the cluster recorded what was asked for")
                 .isEqualTo(new Decision.Repeated<>(made, false));
     }
@@ -502,7 +512,7 @@ final class TokenMachineTest {
     @Test
     void findsNoResultOfARequestThatWasNotExecuted() {
         TokenState state = TokenBuilder.ready().withSession(true).state();
-        assertThat(TokenMachine.decide(state, new TokenCommand.FindResult(cause(APP, 60))))
+        assertThat(KeyMachine.decide(state, new TokenCommand.FindResult(cause(APP, 60)), ObjectReader.NONE))
                 .isEqualTo(Decision.unchanged());
     }
 }

@@ -8,6 +8,8 @@ import io.craton.hsm.core.codec.TokenStateCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.token.TokenState.Identity;
 import java.util.List;
@@ -65,8 +67,10 @@ class TokenRestoreTest {
         for (TokenPart part : parts()) {
             step(FIRST, following, new RestoreStep.Add(part));
             step(FIRST, following, new RestoreStep.Add(part));
-            assertThat(TokenMachine.decide(
-                            slot, new TokenCommand.OpenSession(TokenBuilder.cause(TokenBuilder.OTHER, 5), true, "n1")))
+            assertThat(KeyMachine.decide(
+                            slot,
+                            new TokenCommand.OpenSession(TokenBuilder.cause(TokenBuilder.OTHER, 5), true, "n1"),
+                            ObjectReader.NONE))
                     .isEqualTo(Decision.refused(Fault.TOKEN_NOT_INITIALIZED));
         }
 

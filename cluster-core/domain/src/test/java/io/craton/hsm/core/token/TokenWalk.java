@@ -7,6 +7,8 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
@@ -60,7 +62,7 @@ public final class TokenWalk {
     }
 
     private void take(TokenCommand command) {
-        Decision<TokenEvent> decision = TokenMachine.decide(state, command);
+        Decision<TokenEvent> decision = KeyMachine.decide(state, command, ObjectReader.NONE);
         TokenState before = state;
         if (decision instanceof Decision.Accepted<TokenEvent>(var events, Result _)) {
             for (TokenEvent event : events) {

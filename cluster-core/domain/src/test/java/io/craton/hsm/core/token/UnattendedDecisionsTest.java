@@ -13,6 +13,8 @@ import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.OwnerId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.memory.TokenFootprint;
 import io.craton.hsm.core.secret.WrappedSecret;
 import io.craton.hsm.core.token.TokenCommand.PinUse;
@@ -120,6 +122,6 @@ final class UnattendedDecisionsTest {
     }
 
     private Decision<TokenEvent> decide(TokenCommand command) {
-        return TokenMachine.decide(token.state(), command);
+        return KeyMachine.decide(token.state(), command, ObjectReader.NONE);
     }
 }

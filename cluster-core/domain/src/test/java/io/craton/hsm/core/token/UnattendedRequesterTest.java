@@ -13,6 +13,10 @@ import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyCreation;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeySelector;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.KeyViews;
+import io.craton.hsm.core.key.rules.PlainObjects;
+import io.craton.hsm.core.key.rules.TokenKeys;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.ObjectClass;
@@ -91,7 +95,7 @@ final class UnattendedRequesterTest {
     }
 
     private Decision<TokenEvent> decide(KeyCommand command) {
-        return TokenMachine.decide(
+        return KeyMachine.decide(
                 token.state(), new TokenCommand.ChangeKey(command, CLOCK), new PlainObjects(token.state()));
     }
 

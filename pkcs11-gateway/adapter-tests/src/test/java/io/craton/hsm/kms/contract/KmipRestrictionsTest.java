@@ -7,6 +7,7 @@ import static io.craton.hsm.kms.contract.KmipContractTest.NONCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.AttributeAnswer;
@@ -23,7 +24,6 @@ import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
 import io.craton.hsm.keys.KeyService;
-import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.KmipClient;
@@ -404,8 +404,8 @@ class KmipRestrictionsTest {
         Ttlv id = located();
         ObjectHandle handle = object().handle();
         Template guess = Template.of(Attributes.builder()
-                .put(AttributeType.LABEL, KeyWording.utf8(label))
-                .put(AttributeType.VALUE, KeyWording.utf8("password"))
+                .put(AttributeType.LABEL, Octets.utf8(label))
+                .put(AttributeType.VALUE, Octets.utf8("password"))
                 .build());
         Supplier<List<ObjectHandle>> found = () -> keys.token()
                 .inSession(session -> new HsmRequest.FindObjects(session, guess, FoundObjects.START, 9))

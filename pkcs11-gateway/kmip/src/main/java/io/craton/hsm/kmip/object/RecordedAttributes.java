@@ -7,7 +7,6 @@ import io.craton.hsm.core.object.ObjectClass;
 import io.craton.hsm.core.object.ObjectMetadata;
 import io.craton.hsm.keys.managed.ManagedObject;
 import io.craton.hsm.keys.managed.ObjectSettings;
-import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.kmip.AttributeName;
 import io.craton.hsm.kmip.material.ObjectValue;
 import io.craton.hsm.kmip.ttlv.KmipError;
@@ -223,7 +222,7 @@ public final class RecordedAttributes {
         List<Long> terms = items.stream()
                 .flatMap(it -> AttributeTable.term(it).stream())
                 .distinct()
-                .map(it -> ObjectMetadata.term(KeyWording.utf8(it)))
+                .map(it -> ObjectMetadata.term(Octets.utf8(it)))
                 .toList();
         settings.metadata(new ObjectMetadata(revision, terms, encoded(isInherited), encoded(isInherited.negate())));
         return settings;

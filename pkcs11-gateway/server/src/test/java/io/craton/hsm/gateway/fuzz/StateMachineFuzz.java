@@ -2,9 +2,10 @@ package io.craton.hsm.gateway.fuzz;
 
 import io.craton.hsm.core.codec.SessionStateCodec;
 import io.craton.hsm.core.codec.TokenStateCodec;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.session.SessionState;
 import io.craton.hsm.core.session.SessionWalk;
-import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.TokenWalk;
 
@@ -38,7 +39,11 @@ public final class StateMachineFuzz {
     private static void check(TokenWalk.Step step) {
         TokenState after = step.after();
         require(TokenStateCodec.decode(TokenStateCodec.encode(after)).equals(after), "reads back", after);
-        require(TokenMachine.decide(step.before(), step.command()).equals(step.decision()), "decides alike", step);
+        require(
+                KeyMachine.decide(step.before(), step.command(), ObjectReader.NONE)
+                        .equals(step.decision()),
+                "decides alike",
+                step);
         require(after.loginKey().isPresent() == after.somebodyIsLoggedIn(), "the login key is there for a login", step);
         require(after.stamp() >= step.before().stamp(), "the stamp never falls", step);
         require(after.objectCounter() >= step.before().objectCounter(), "no handle is given twice", step);

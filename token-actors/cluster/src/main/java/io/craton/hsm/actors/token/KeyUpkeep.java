@@ -2,15 +2,15 @@ package io.craton.hsm.actors.token;
 
 import io.craton.hsm.actors.protocol.TokenMessage;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.rules.DeletionDecisions;
+import io.craton.hsm.core.key.rules.TokenConversion;
+import io.craton.hsm.core.key.rules.ValueDecisions;
 import io.craton.hsm.core.leader.TokenLeader;
 import io.craton.hsm.core.token.Decision;
-import io.craton.hsm.core.token.DeletionDecisions;
 import io.craton.hsm.core.token.Result;
-import io.craton.hsm.core.token.TokenConversion;
 import io.craton.hsm.core.token.TokenDeletions;
 import io.craton.hsm.core.token.TokenEvent;
 import io.craton.hsm.core.token.TokenState;
-import io.craton.hsm.core.token.ValueDecisions;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -8,6 +8,11 @@ import io.craton.hsm.core.codec.AttributesCodec;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.SlotId;
 import io.craton.hsm.core.key.KeyClock;
+import io.craton.hsm.core.key.rules.KeyDecision;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.NameCache;
+import io.craton.hsm.core.key.rules.ObjectReader;
+import io.craton.hsm.core.key.rules.TokenKeys;
 import io.craton.hsm.core.lease.Revocation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
@@ -17,15 +22,10 @@ import io.craton.hsm.core.repeat.ClientChange;
 import io.craton.hsm.core.secret.SealedMaterial;
 import io.craton.hsm.core.token.Decision;
 import io.craton.hsm.core.token.KeyCommand;
-import io.craton.hsm.core.token.KeyDecision;
-import io.craton.hsm.core.token.NameCache;
 import io.craton.hsm.core.token.NewObject;
-import io.craton.hsm.core.token.ObjectReader;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
-import io.craton.hsm.core.token.TokenKeys;
-import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
 import io.craton.hsm.core.token.UnattendedState;
 import io.craton.hsm.crypto.custody.KeyMaterial;
@@ -90,14 +90,14 @@ final class ObjectVault implements AutoCloseable {
         TokenCommand sealed = command instanceof TokenCommand.CreateObjects it
                 ? it.resealed(object -> reseal(object, state))
                 : command;
-        return TokenMachine.decide(state, sealed, keys(state).reader());
+        return KeyMachine.decide(state, sealed, keys(state).reader());
     }
 
     /** The same for a change of a key. */
     KeyDecision decide(TokenState state, KeyCommand command, Optional<ClientChange> client, KeyClock clock) {
         TokenCommand.ChangeKey sealed =
                 new TokenCommand.ChangeKey(command.resealed(object -> reseal(object, state)), client, clock);
-        return TokenMachine.decideKey(state, sealed, keys(state).reader());
+        return KeyMachine.decideKey(state, sealed, keys(state).reader());
     }
 
     /** Reseals a new object from its transit form for storage. */

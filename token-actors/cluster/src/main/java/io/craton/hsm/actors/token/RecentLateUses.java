@@ -1,8 +1,8 @@
 package io.craton.hsm.actors.token;
 
 import io.craton.hsm.core.id.ObjectHandle;
-import io.craton.hsm.core.token.OverlapDecisions;
-import io.craton.hsm.core.token.TokenKeys;
+import io.craton.hsm.core.key.rules.OverlapDecisions;
+import io.craton.hsm.core.key.rules.TokenKeys;
 import io.craton.hsm.core.usage.KeyUser;
 import io.craton.hsm.core.usage.UsageReport;
 import io.craton.hsm.core.usage.UserAndTime;

@@ -19,6 +19,12 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeyClock;
 import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.SearchPage;
+import io.craton.hsm.core.key.rules.DueScan;
+import io.craton.hsm.core.key.rules.KeyDecision;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.KeyViews;
+import io.craton.hsm.core.key.rules.ObjectDecisions;
+import io.craton.hsm.core.key.rules.TokenKeys;
 import io.craton.hsm.core.leader.ReadSet;
 import io.craton.hsm.core.leader.Revocations;
 import io.craton.hsm.core.object.AttributeType;
@@ -27,18 +33,13 @@ import io.craton.hsm.core.object.rules.TokenPolicy;
 import io.craton.hsm.core.time.TimeOfDay;
 import io.craton.hsm.core.token.ContextLogins;
 import io.craton.hsm.core.token.Decision;
-import io.craton.hsm.core.token.DueScan;
 import io.craton.hsm.core.token.EncryptionLedger;
-import io.craton.hsm.core.token.KeyDecision;
-import io.craton.hsm.core.token.KeyViews;
-import io.craton.hsm.core.token.ObjectDecisions;
 import io.craton.hsm.core.token.PinRecord;
 import io.craton.hsm.core.token.Requester;
 import io.craton.hsm.core.token.Result;
 import io.craton.hsm.core.token.StoredObject;
 import io.craton.hsm.core.token.TokenCommand;
 import io.craton.hsm.core.token.TokenEvent;
-import io.craton.hsm.core.token.TokenKeys;
 import io.craton.hsm.core.token.TokenLimits;
 import io.craton.hsm.core.token.TokenMachine;
 import io.craton.hsm.core.token.TokenState;
@@ -404,7 +405,7 @@ final class TokenReader {
      * Decides an attribute change: checks the object rules against the current attributes, then runs the state machine.
      */
     Decision<TokenEvent> changed(TokenState state, TokenMessage.ChangeAttributes it, long nowMillis) {
-        Decision<TokenEvent> earlier = TokenMachine.decide(state, new TokenCommand.FindResult(it.cause()));
+        Decision<TokenEvent> earlier = TokenMachine.earlier(state, it.cause());
         if (!(earlier instanceof Decision.Accepted<TokenEvent>)) {
             return earlier;
         }
@@ -419,7 +420,7 @@ final class TokenReader {
         return switch (changed) {
             case Outcome.Refused<Attributes> refused -> Decision.refused(refused);
             case Outcome.Done<Attributes>(Attributes next) ->
-                TokenMachine.decide(
+                KeyMachine.decide(
                         state,
                         new TokenCommand.ChangeObject(
                                 it.cause(), it.session(), vault.withAttributes(object.get(), next, state)),

@@ -19,6 +19,8 @@ import io.craton.hsm.core.id.RequestId;
 import io.craton.hsm.core.id.Role;
 import io.craton.hsm.core.id.SessionHandle;
 import io.craton.hsm.core.id.SlotId;
+import io.craton.hsm.core.key.rules.KeyMachine;
+import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.leader.ChangeOutcome;
 import io.craton.hsm.core.secret.Secret;
 import io.craton.hsm.core.secret.WrappedSecret;
@@ -582,7 +584,7 @@ class PinServiceTest {
 
         @Override
         public void change(TokenCommand command, BiConsumer<TokenState, ChangeOutcome> next) {
-            Decision<TokenEvent> decision = TokenMachine.decide(state, command);
+            Decision<TokenEvent> decision = KeyMachine.decide(state, command, ObjectReader.NONE);
             if (decision instanceof Decision.Accepted<TokenEvent>(List<TokenEvent> events, Result _)) {
                 events.forEach(this::happened);
             }

@@ -165,7 +165,7 @@ public final class KeyFileImport {
     private void secretKey(KeyFile.Entry entry) {
         Attributes facts = KeyFileReading.checked(keys, entry, entry.template());
         String label = options.label().orElse(entry.alias());
-        Attributes.Builder same = entry.attributes().toBuilder().put(AttributeType.LABEL, KeyWording.utf8(label));
+        Attributes.Builder same = entry.attributes().toBuilder().put(AttributeType.LABEL, Octets.utf8(label));
         facts.get(AttributeType.CHECK_VALUE).ifPresent(it -> same.put(AttributeType.CHECK_VALUE, it));
         Optional<Key.Version> known = label.isEmpty()
                 ? Optional.empty()

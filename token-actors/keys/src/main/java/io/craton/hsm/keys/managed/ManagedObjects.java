@@ -113,11 +113,11 @@ public record ManagedObjects(KeyService keys) {
 
     /** Also replaces what this node has cached for the term. */
     private SearchPage ask(String term) {
-        return token().ask(new KeyRequest.LookUp(token().scope(), KeyWording.utf8(term)));
+        return token().ask(new KeyRequest.LookUp(token().scope(), Octets.utf8(term)));
     }
 
     private SearchPage page(String term, ObjectHandle after) {
-        return token().ask(new KeyRequest.Search(token().scope(), KeyWording.utf8(term), after));
+        return token().ask(new KeyRequest.Search(token().scope(), Octets.utf8(term), after));
     }
 
     private Stream<ManagedObject> from(String term, SearchPage first, Source source) {
@@ -169,7 +169,7 @@ public record ManagedObjects(KeyService keys) {
             Attributes.Builder part = settings.attributes().toBuilder()
                     .put(settings.objectClass())
                     .put(AttributeType.TOKEN, true)
-                    .put(AttributeType.LABEL, KeyWording.utf8(label));
+                    .put(AttributeType.LABEL, Octets.utf8(label));
             token().policy().ownerOfNewObjects(keys.slot()).ifPresent(it -> part.put(AttributeType.VENDOR_OWNER, it));
             if (settings.isStoredOnly() && exposure(part.build()) != KeyProperties.Exposure.READABLE) {
                 throw new Refusal(
@@ -441,7 +441,7 @@ public record ManagedObjects(KeyService keys) {
 
     /** The condition that no visible object has this unique ID, label or term. It needs no read. */
     public static KeyChange.RequireUnused unusedName(String name) {
-        return new KeyChange.RequireUnused(KeyWording.utf8(name), FoundObjects.START, List.of());
+        return new KeyChange.RequireUnused(Octets.utf8(name), FoundObjects.START, List.of());
     }
 
     /**
@@ -463,7 +463,7 @@ public record ManagedObjects(KeyService keys) {
                     .forEach(it -> others.add(KeyChange.Revision.of(it.key().selected(), it.attributes())));
             reached = page.reached();
         }
-        return new KeyChange.RequireUnused(KeyWording.utf8(name), reached, others);
+        return new KeyChange.RequireUnused(Octets.utf8(name), reached, others);
     }
 
     /** The object as the token has it now, if it still exists. */

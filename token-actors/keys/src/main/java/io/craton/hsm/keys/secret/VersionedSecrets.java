@@ -371,7 +371,7 @@ public final class VersionedSecrets {
                 .put(ObjectClass.DATA)
                 .put(AttributeType.TOKEN, true)
                 .put(AttributeType.PRIVATE, true)
-                .put(AttributeType.LABEL, KeyWording.utf8(spelling.apply(name)))
+                .put(AttributeType.LABEL, Octets.utf8(spelling.apply(name)))
                 .build();
     }
 }

@@ -1,5 +1,6 @@
 package io.craton.hsm.keys.session;
 
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.Wording;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.Outcome;
@@ -20,7 +21,6 @@ import io.craton.hsm.core.key.KeyQuestion;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.SearchPage;
 import io.craton.hsm.keys.token.KeyCaller;
-import io.craton.hsm.keys.token.KeyWording;
 import java.time.Duration;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -123,7 +123,7 @@ final class ResidentSession {
 
             @Override
             public SearchPage found(String term, Supplier<SearchPage> search) {
-                KeyQuestion question = new KeyQuestion.Search(KeyWording.utf8(term), FoundObjects.START);
+                KeyQuestion question = new KeyQuestion.Search(Octets.utf8(term), FoundObjects.START);
                 return cached(question, principal) instanceof KeyQuestion.Searched(SearchPage page)
                         ? page
                         : search.get();

@@ -8,7 +8,6 @@ import io.craton.hsm.core.key.Key;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.NameKind;
 import io.craton.hsm.core.object.ObjectClass;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
@@ -46,11 +45,6 @@ public final class KeyWording {
 
     public static String handle(ObjectHandle handle) {
         return Long.toUnsignedString(handle.value());
-    }
-
-    /** A label as the token stores it. */
-    public static Octets utf8(String label) {
-        return Octets.wrap(label.getBytes(StandardCharsets.UTF_8));
     }
 
     /** What a selector asks for: "key" or "secret". */

@@ -108,7 +108,7 @@ public record ObjectCreator(TokenAccess token) {
     public static Attributes identity(String label, Octets id) {
         return Attributes.builder()
                 .put(AttributeType.TOKEN, true)
-                .put(AttributeType.LABEL, KeyWording.utf8(label))
+                .put(AttributeType.LABEL, Octets.utf8(label))
                 .put(AttributeType.ID, id)
                 .build();
     }

@@ -123,9 +123,9 @@ public record TokenKeyAccess(TokenAccess token, ClusterTime time) {
             case KeySelector.Named it -> Attributes.builder().put(AttributeType.LABEL, it.label());
             case KeySelector.WithId(Octets id) -> Attributes.builder().put(AttributeType.ID, id);
             case KeySelector.WithUid(String uid) ->
-                Attributes.builder().put(AttributeType.VENDOR_KEY_UID, KeyWording.utf8(uid));
+                Attributes.builder().put(AttributeType.VENDOR_KEY_UID, Octets.utf8(uid));
             case KeySelector.WithPermanentName(String name) ->
-                Attributes.builder().put(AttributeType.VENDOR_PERMANENT_NAME, KeyWording.utf8(name));
+                Attributes.builder().put(AttributeType.VENDOR_PERMANENT_NAME, Octets.utf8(name));
             case KeySelector.WithHandle _ -> throw new IllegalStateException("a handle names one key");
         };
         List<String> matches =

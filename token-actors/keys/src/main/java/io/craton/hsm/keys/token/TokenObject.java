@@ -39,7 +39,7 @@ public record TokenObject(ObjectHandle handle, Attributes attributes) {
             @Nullable String label, @Nullable String id, @Nullable String objectClass, @Nullable String keyType) {
         Attributes.Builder wanted = Attributes.builder();
         try {
-            Optional.ofNullable(label).ifPresent(it -> wanted.put(AttributeType.LABEL, KeyWording.utf8(it)));
+            Optional.ofNullable(label).ifPresent(it -> wanted.put(AttributeType.LABEL, Octets.utf8(it)));
             Optional.ofNullable(id).ifPresent(it -> wanted.put(AttributeType.ID, Octets.ofHex(it)));
             Optional.ofNullable(objectClass).ifPresent(it -> wanted.put(ObjectClass.valueOf(constant(it))));
             Optional.ofNullable(keyType).ifPresent(it -> wanted.put(KeyType.valueOf(constant(it))));

@@ -23,7 +23,6 @@ import io.craton.hsm.crypto.encoding.KeyTemplates;
 import io.craton.hsm.formats.statement.TransferFile;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.lifecycle.WrappedImport;
-import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.ObjectCreator;
 import io.craton.hsm.keys.token.TokenObject;
 import java.util.List;
@@ -142,7 +141,7 @@ public record TransportKeys(KeyService keys) {
     static Attributes privateKey(String label, Attributes only) {
         return OWN.toBuilder()
                 .putAll(only)
-                .put(AttributeType.LABEL, KeyWording.utf8(label))
+                .put(AttributeType.LABEL, Octets.utf8(label))
                 .build();
     }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.craton.hsm.actors.edge.FakeCluster;
 import io.craton.hsm.actors.edge.TestApplication;
 import io.craton.hsm.actors.memory.NodeMemory.Budget;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.fault.ProblemKind;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -33,7 +34,6 @@ import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.UnattendedToken;
 import io.craton.hsm.keys.certificate.CertificateSigner;
 import io.craton.hsm.keys.managed.ManagedObjects;
-import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
 import java.time.Duration;
 import java.util.List;
@@ -135,8 +135,8 @@ class CachedNamesTest {
     void keepsANameThroughWritesOfSecretsLoginsAndChangesOfOtherKeys() {
         cache(() -> {});
         List<Runnable> changes = List.of(
-                () -> owner().secrets().put("password", OptionalInt.empty(), KeyWording.utf8("first")),
-                () -> owner().secrets().put("password", OptionalInt.empty(), KeyWording.utf8("second")),
+                () -> owner().secrets().put("password", OptionalInt.empty(), Octets.utf8("first")),
+                () -> owner().secrets().put("password", OptionalInt.empty(), Octets.utf8("second")),
                 () -> process.logout(session),
                 () -> {
                     TestApplication other = new TestApplication(cluster, "n2");
@@ -231,7 +231,7 @@ class CachedNamesTest {
     @Test
     void seesEachChangeOfASecret() {
         KeySelector name = KeySelector.secret("password");
-        Runnable write = () -> owner().secrets().put("password", OptionalInt.empty(), KeyWording.utf8("secret"));
+        Runnable write = () -> owner().secrets().put("password", OptionalInt.empty(), Octets.utf8("secret"));
         Predicate<Key> isDeleted = key -> key.current().constraints().deletionMillis() != VersionConstraints.NEVER;
         write.run();
 
@@ -361,9 +361,7 @@ class CachedNamesTest {
     }
 
     private static Attributes labelled(String label) {
-        return Attributes.builder()
-                .put(AttributeType.LABEL, KeyWording.utf8(label))
-                .build();
+        return Attributes.builder().put(AttributeType.LABEL, Octets.utf8(label)).build();
     }
 
     private void relabel(ObjectHandle object, String label) {

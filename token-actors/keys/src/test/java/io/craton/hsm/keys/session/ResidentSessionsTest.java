@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.craton.hsm.actors.edge.FakeCluster;
 import io.craton.hsm.actors.edge.TestApplication;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.access.AccessPolicy;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.fault.NodeRefusal;
@@ -38,7 +39,6 @@ import io.craton.hsm.core.usage.UseTally;
 import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.UnattendedToken;
 import io.craton.hsm.keys.token.KeyCaller;
-import io.craton.hsm.keys.token.KeyWording;
 import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.use.KeyOperations;
 import io.craton.hsm.keys.use.KeyOperations.Result;
@@ -130,7 +130,7 @@ class ResidentSessionsTest {
 
         warmUp();
         Attributes renamed = Attributes.builder()
-                .put(AttributeType.LABEL, KeyWording.utf8("old"))
+                .put(AttributeType.LABEL, Octets.utf8("old"))
                 .build();
         key.handles()
                 .forEach(part -> token.at("n1")

@@ -5,6 +5,7 @@ import static io.craton.hsm.ops.route.KeyFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.admin.AdminOperation;
 import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
@@ -62,7 +63,7 @@ class KeyLimitResourceTest {
     void aLimitOnACopyIsTheLimitOfItsOriginal() {
         ObjectHandle original = new ObjectHandle(Long.parseLong(keys.generate("generic-secret", "mac")));
         Template label = Template.of(Attributes.builder()
-                .put(AttributeType.LABEL, KeyWording.utf8("copy"))
+                .put(AttributeType.LABEL, Octets.utf8("copy"))
                 .build());
         String copy = KeyWording.handle(
                 Refusal.valueOf(keys.ask(session -> new HsmRequest.CopyObject(session, original, label))));

@@ -5,10 +5,10 @@ import io.craton.hsm.core.Octets;
 import io.craton.hsm.core.hsm.Call;
 import io.craton.hsm.core.hsm.ClientRequest;
 import io.craton.hsm.core.key.KeyChange;
+import io.craton.hsm.core.key.rules.KeyDecision;
 import io.craton.hsm.core.repeat.ClientChange;
 import io.craton.hsm.core.repeat.ClientChange.Position;
 import io.craton.hsm.core.token.KeyCommand;
-import io.craton.hsm.core.token.KeyDecision;
 import java.util.Optional;
 
 /** Relates a command to the request of its client. */

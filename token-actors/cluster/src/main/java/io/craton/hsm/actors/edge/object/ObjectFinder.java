@@ -119,7 +119,7 @@ public final class ObjectFinder {
         });
     }
 
-    /** See {@link io.craton.hsm.core.token.TokenKeys#matches}. The replica's keys state their versions. */
+    /** See {@link io.craton.hsm.core.key.rules.TokenKeys#matches}. The replica's keys state their versions. */
     private static boolean matches(Attributes object, Attributes wanted) {
         if (ObjectRules.isFoundBy(object, wanted)) {
             return true;
