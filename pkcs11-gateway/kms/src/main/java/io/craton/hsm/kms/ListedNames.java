@@ -2,7 +2,7 @@ package io.craton.hsm.kms;
 
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
@@ -12,7 +12,9 @@ public final class ListedNames {
     /** For the objects that hold a name. */
     private static final int BYTES_PER_NAME = 32;
 
-    private final Set<String> names = new HashSet<>();
+    /** Names often come nearly in order, which makes sorting them fast. */
+    private final Set<String> names = new LinkedHashSet<>();
+
     private long bytes = KmsRequest.PAGE_BYTES;
 
     /** Reserves memory for the page of keys that is being read, or throws as {@link KmsRequest#reserveResult}. */

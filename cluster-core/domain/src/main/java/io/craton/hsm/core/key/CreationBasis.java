@@ -10,6 +10,6 @@ public sealed interface CreationBasis {
     /** The one object, which has only a name and texts, becomes a key with these attributes that waits for its value. */
     record Announced(Attributes key) implements CreationBasis {}
 
-    /** The new key becomes the value of this version, which has none. */
+    /** The new key becomes the value of this version. If that has the same value, it only gets the new expiry. */
     record ValueOf(KeyTarget version) implements CreationBasis {}
 }

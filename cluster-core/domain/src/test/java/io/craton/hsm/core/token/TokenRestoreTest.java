@@ -3,11 +3,15 @@ package io.craton.hsm.core.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.craton.hsm.core.Octets;
+import io.craton.hsm.core.codec.RestoreRecords;
 import io.craton.hsm.core.codec.TokenEventCodec;
 import io.craton.hsm.core.codec.TokenStateCodec;
 import io.craton.hsm.core.fault.Fault;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.id.RequestId;
+import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeySettings;
+import io.craton.hsm.core.key.VersionRecord;
 import io.craton.hsm.core.key.rules.KeyMachine;
 import io.craton.hsm.core.key.rules.ObjectReader;
 import io.craton.hsm.core.object.rules.TokenPolicy;
@@ -16,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
@@ -130,5 +135,28 @@ class TokenRestoreTest {
 
         assertThat(merged.used()).isEqualTo(Map.of(COUNTED, 900L));
         assertThat(merged.usedBy(other)).isEqualTo(100);
+    }
+
+    @Test
+    void keepsTheSettingsAndTheVersionsWithoutAValue() {
+        KeySettings settings = new KeySettings(3, true, 5, true);
+        VersionRecord version = VersionRecord.first(ObjectHandle.ofToken(1), 1).with(Key.Content.REMOVED);
+        TokenState source = TokenBuilder.ready()
+                .evolve(new TokenEvent.SettingsChanged(settings))
+                .evolve(new TokenEvent.KeyRotated(
+                        List.of(TokenBuilder.newObject(true).withHandle(version.key())),
+                        List.of(version),
+                        Optional.empty()))
+                .evolve(new TokenEvent.EncryptionsReserved(COUNTED, 0, 512))
+                .state();
+
+        ObjectHandle following = begin(FIRST);
+        TokenPart.of(source, Set.of())
+                .map(part -> RestoreRecords.decode(RestoreRecords.encode(part.renumbered(UnaryOperator.identity()))))
+                .forEach(part -> step(FIRST, following, new RestoreStep.Add(part)));
+        step(FIRST, following, FINISH);
+
+        assertThat(slot.lifecycles().settings()).isEqualTo(settings);
+        assertThat(slot.lifecycles().versions().of(version.key())).contains(version);
     }
 }

@@ -42,6 +42,7 @@ final class OcsfEvent {
             "SetKeyState",
             "DisableKey",
             "EditKey",
+            "ChangeSetting",
             "RepeatKeyEdit",
             "EnableKey",
             "RepeatKeyState",

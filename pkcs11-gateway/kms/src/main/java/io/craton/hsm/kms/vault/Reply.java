@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +55,12 @@ public record Reply(int status, Form form, @Nullable ObjectNode content) {
     public static Reply keys(Parameters request, Collection<String> names, Map<String, ObjectNode> details) {
         int limit = request.number("limit", 0);
         // Vault orders names by their bytes.
-        TreeMap<Octets, String> sorted = new TreeMap<>();
-        names.forEach(name -> sorted.put(Octets.utf8(name), name));
-        List<String> page = sorted.tailMap(Octets.utf8(request.text("after").orElse("")), false).values().stream()
+        Octets after = Octets.utf8(request.text("after").orElse(""));
+        List<String> page = names.stream()
+                .map(name -> Map.entry(Octets.utf8(name), name))
+                .filter(it -> it.getKey().compareTo(after) > 0)
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
                 .limit(limit > 0 ? limit : names.size())
                 .toList();
         ObjectNode data = object();

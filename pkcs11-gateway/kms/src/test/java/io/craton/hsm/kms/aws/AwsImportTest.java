@@ -123,6 +123,8 @@ class AwsImportTest {
         List<byte[]> values = withEqualCheckValues();
         Reply parameters = announce(client, "k", "", OAEP);
         importValue(parameters, values.getFirst()).ok();
+        importWith(parameters, values.getLast(), "'ValidTo':4000000000").fails("IncorrectKeyMaterial");
+
         client.on("k", "DeleteImportedKeyMaterial").ok();
 
         importValue(parameters, values.getLast()).fails("IncorrectKeyMaterial");
@@ -281,11 +283,12 @@ class AwsImportTest {
 
     @Test
     void keepsTheMaterialOfAProtectedKey() throws GeneralSecurityException {
-        importValue(announce(client, "k", "", OAEP), VALUE).ok();
+        Reply parameters = announce(client, "k", "", OAEP);
+        importValue(parameters, VALUE).ok();
         fixture.keys().edit(client.stored("k"), List.of(new KeyEdit.DeletionProtection(true)));
 
         client.on("k", "DeleteImportedKeyMaterial").fails("KMSInvalidState");
-
+        importWith(parameters, VALUE, "'ValidTo':4000000000").fails("KMSInvalidState");
         client.encrypt("k").ok();
     }
 

@@ -94,6 +94,10 @@ public record NamedKeys(TokenKeyAccess keys, KeyRotation rotation) {
      * @throws Refusal with {@link KeyRefusal#OTHER_EXISTS} unless the token {@link #allowsUpsert}
      */
     public Key upsert(String name, KeySpec spec, KeyProperties properties) {
+        // The leader would refuse this caller too, but the audit log would show a creation that nobody has asked for.
+        if (!keys.token().policy().selects(keys.token().scope().slot(), KeySettings.Name.UPSERT.attributes())) {
+            throw TokenAccess.refusal(KeyRefusal.OTHER_EXISTS);
+        }
         return generate(name, spec, properties, Duration.ZERO, List.of(new KeyChange.RequireUpsert()));
     }
 

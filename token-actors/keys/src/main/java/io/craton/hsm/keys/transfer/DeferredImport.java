@@ -196,21 +196,6 @@ public record DeferredImport(KeyService keys, String name) {
     }
 
     private Optional<Integer> store(Key key, Key.Version version, Inspected value, Material material) {
-        return version.hasValue()
-                ? Optional.of(renew(key, version, material.validToMillis()))
-                : fill(key, version, value, material);
-    }
-
-    private int renew(Key key, Key.Version version, long validToMillis) {
-        if (version.constraints().deletionMillis() != validToMillis) {
-            List<KeyEdit> end = List.of(new KeyEdit.SoftDeletion(false), new KeyEdit.SoftDeletionAt(validToMillis));
-            keys.change(
-                    asRead(key), new KeyChange.OfVersions(List.of(version.number()), new KeyChange.Edit(end, false)));
-        }
-        return version.number();
-    }
-
-    private Optional<Integer> fill(Key key, Key.Version version, Inspected value, Material material) {
         KeyProperties properties = KeyProperties.DEFAULT
                 .withPurposes(Set.copyOf(AwsKeyInfo.of(key).orElseThrow().purposes()))
                 .bound()

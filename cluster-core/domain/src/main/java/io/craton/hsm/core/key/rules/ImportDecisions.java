@@ -16,6 +16,7 @@ import io.craton.hsm.core.key.PartRecord;
 import io.craton.hsm.core.lifecycle.Constraints;
 import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.StateRecord;
+import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.StableIdentity;
@@ -28,6 +29,7 @@ import io.craton.hsm.core.usage.UserAndTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Decides an import in two steps. The value goes into the version that waits for it, so all its restrictions stay. */
@@ -52,15 +54,46 @@ record ImportDecisions(KeyTransaction transaction, KeyCommand.Create command) {
                 .flatMap(created -> transaction.withoutValue(created, Key.Content.AWAITED));
     }
 
-    /** The result lists the main part of the version, and its public key. */
+    /** The result lists the main part of the version, and a new public key. */
     Outcome<Result> fill(ObjectHandle part) {
-        ObjectHandle main = transaction.access().keys().mainOf(part);
+        TokenKeys keys = transaction.access().keys();
+        ObjectHandle main = keys.mainOf(part);
+        if (keys.hasValue(main)) {
+            return transaction
+                    .step(main, now -> ifSameValue(now, main, _ -> Decision.unchanged()))
+                    .flatMap(_ -> renew(main))
+                    .map(_ -> new Result.Objects(List.of(main)));
+        }
         return transaction
-                .step(main, now -> KeyTransaction.authored(now, filled(now, main)))
+                .step(
+                        main,
+                        now -> KeyTransaction.authored(now, ifSameValue(now, main, whole -> stored(now, main, whole))))
                 .map(filled -> {
                     enable(main);
                     return filled;
                 });
+    }
+
+    /** A version that has the value only gets the new expiry. An earlier one would erase a value that may be protected. */
+    private Outcome<Result> renew(ObjectHandle main) {
+        TokenKeys keys = transaction.access().keys();
+        List<KeyEdit> expiry =
+                edits().stream().filter(KeyEdit.OfVersion.class::isInstance).toList();
+        VersionConstraints before =
+                keys.state().lifecycles().states().of(main).constraints().ofVersion();
+        VersionConstraints after =
+                KeyEdits.applied(expiry, before, transaction.clock().millis());
+        if (after.equals(before)) {
+            return Outcome.done(Result.NOTHING);
+        }
+        return Outcome.enforce(keys.protection(List.of(main), command.by().user())
+                        .filter(_ -> after.deletionMillis() < before.deletionMillis()))
+                .flatMap(_ -> transaction.apply(main, new KeyChange.Edit(expiry, false)));
+    }
+
+    private List<KeyEdit> edits() {
+        return Stream.concat(Stream.of(new KeyEdit.SoftDeletion(false)), command.creation().edits().stream())
+                .toList();
     }
 
     /** As at AWS. If another application or an operator has disabled the key, it stays so. */
@@ -72,7 +105,9 @@ record ImportDecisions(KeyTransaction transaction, KeyCommand.Create command) {
         }
     }
 
-    private Decision<TokenEvent> filled(KeyAccess access, ObjectHandle main) {
+    /** @param then gets the attributes that the version would have with the value */
+    private Decision<TokenEvent> ifSameValue(
+            KeyAccess access, ObjectHandle main, Function<Attributes, Decision<TokenEvent>> then) {
         TokenKeys keys = access.keys();
         List<StoredObject> given = keys.numbered(command.objects());
         List<Part> parts = keys.read(given);
@@ -80,32 +115,27 @@ record ImportDecisions(KeyTransaction transaction, KeyCommand.Create command) {
         if (waiting == null || parts.isEmpty() || parts.size() < given.size()) {
             return Decision.refused(KeyRefusal.NO_LOGIN);
         }
-        StoredObject value = given.getFirst();
         Attributes whole = completed(parts.getFirst().attributes(), waiting);
         return access.refusal(List.of(main), Right.CREATE, Right.DESTROY)
                 .or(() -> obstacle(
-                                access, waiting, parts.getFirst(), keys.reader().fingerprint(value))
+                                access, waiting, parts.getFirst(), keys.reader().fingerprint(given.getFirst()))
                         .or(() -> EditDecisions.sizeProblem(whole))
                         .map(Decision::<TokenEvent>refused))
-                .orElseGet(() -> stored(
-                        access,
-                        keys.reader().withAttributes(value.withHandle(main), whole),
-                        newPublicKey(keys, given, whole, main)));
+                .orElseGet(() -> then.apply(whole));
     }
 
     private static Optional<KeyRefusal> obstacle(
             KeyAccess access, Part waiting, Part value, Optional<Octets> fingerprint) {
         TokenKeys keys = access.keys();
-        if (keys.versionOf(waiting.handle()).hasValue()) {
-            return Optional.of(KeyRefusal.CHANGED);
-        }
+
         if (!Stream.of(AttributeType.CLASS, AttributeType.PRIVATE)
                 .allMatch(type ->
                         waiting.attributes().get(type).equals(value.attributes().get(type)))) {
             return Optional.of(KeyRefusal.OTHER_KIND);
         }
-        Octets check =
-                waiting.attributes().bytes(AttributeType.VENDOR_IMPORT_CHECK).orElse(null);
+        Octets check = keys.hasValue(waiting.handle())
+                ? StableIdentity.importCheckOf(waiting.attributes(), keys.fingerprintOf(waiting.handle()))
+                : waiting.attributes().bytes(AttributeType.VENDOR_IMPORT_CHECK).orElse(null);
         if (check == null) {
             // Whoever supplies the first value chooses what the name stands for.
             return keys.state()
@@ -150,15 +180,15 @@ record ImportDecisions(KeyTransaction transaction, KeyCommand.Create command) {
                 });
     }
 
-    private Decision<TokenEvent> stored(KeyAccess access, StoredObject value, Optional<StoredObject> publicKey) {
+    private Decision<TokenEvent> stored(KeyAccess access, ObjectHandle main, Attributes whole) {
         TokenKeys keys = access.keys();
-        ObjectHandle main = value.handle();
+        List<StoredObject> given = keys.numbered(command.objects());
+        StoredObject value = keys.reader().withAttributes(given.getFirst().withHandle(main), whole);
+        Optional<StoredObject> publicKey = newPublicKey(keys, given, whole, main);
         List<ObjectHandle> added = publicKey.map(StoredObject::handle).stream().toList();
         StateRecord record = keys.state().lifecycles().states().of(main);
         long nowMillis = transaction.clock().millis();
-        List<KeyEdit> edits = Stream.concat(
-                        Stream.of(new KeyEdit.SoftDeletion(false)), command.creation().edits().stream())
-                .toList();
+        List<KeyEdit> edits = edits();
         Constraints constraints = new Constraints(
                 KeyEdits.applied(edits, record.constraints().ofKey()),
                 KeyEdits.applied(edits, record.constraints().ofVersion(), nowMillis),
@@ -180,8 +210,7 @@ record ImportDecisions(KeyTransaction transaction, KeyCommand.Create command) {
                 true));
         return new Decision.Accepted<>(
                 List.copyOf(events),
-                new Result.Objects(Stream.concat(keys.keysOf(main), added.stream())
-                        .limit(command.objects().size())
-                        .toList()));
+                new Result.Objects(
+                        Stream.concat(Stream.of(main), added.stream()).toList()));
     }
 }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Lists the names that a requester sees. It reads at most one object for each, whatever else the token has. Not thread-safe. */
 final class NameLists {
@@ -56,7 +57,10 @@ final class NameLists {
     }
 
     private boolean readKeys() {
-        return readAll(access.narrowed(List.of(SearchDigests.CURRENT_KEY)), NameKind.KEY);
+        return readAll(
+                cache.map(it -> it.keys(keys.reader(), reached.member()))
+                        .orElseGet(() -> candidates(access.narrowed(List.of(SearchDigests.CURRENT_KEY)))),
+                NameKind.KEY);
     }
 
     private boolean readFolder() {
@@ -64,9 +68,9 @@ final class NameLists {
         List<Long> own = List.of(SearchDigests.ofPath(name).getLast());
         Optional<Long> children = SearchDigests.ofChildren(name);
         if (children.isEmpty()) {
-            return readAll(own, NameKind.SECRET);
+            return readAll(candidates(own), NameKind.SECRET);
         }
-        if (reached.group() == 0 && !readAll(List.of(children.get()), NameKind.SECRET)) {
+        if (reached.group() == 0 && !readAll(candidates(List.of(children.get())), NameKind.SECRET)) {
             return false;
         }
         List<Long> parents = keys.reader().storedForms(own);
@@ -86,11 +90,13 @@ final class NameLists {
         return true;
     }
 
+    private Stream<ObjectHandle> candidates(List<Long> terms) {
+        return keys.reader().candidates(terms, reached.member());
+    }
+
     /** Returns false if the page is full first. */
-    private boolean readAll(List<Long> terms, NameKind kind) {
-        for (Iterator<ObjectHandle> rest =
-                        keys.reader().candidates(terms, reached.member()).iterator();
-                rest.hasNext(); ) {
+    private boolean readAll(Stream<ObjectHandle> objects, NameKind kind) {
+        for (Iterator<ObjectHandle> rest = objects.iterator(); rest.hasNext(); ) {
             if (isFull()) {
                 return false;
             }

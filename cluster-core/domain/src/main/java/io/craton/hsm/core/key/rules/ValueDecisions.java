@@ -70,6 +70,13 @@ public record ValueDecisions(TokenKeys keys) {
         return main.attributes().has(AttributeType.VENDOR_IMPORT_CHECK)
                 && !main.isGenerated()
                 && keys.state()
+                        .lifecycles()
+                        .states()
+                        .of(main.handle())
+                        .constraints()
+                        .ofKey()
+                        .isImportOnly()
+                && keys.state()
                         .outline(main.handle())
                         .flatMap(StoredObject::material)
                         .isPresent();

@@ -12,6 +12,7 @@ import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.vault.VaultClient;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A list shows every change, although the token's leader keeps the names that it has read. */
@@ -37,6 +38,10 @@ class RepeatedListsTest {
         fixture.keys().generate("rotated", KeySpec.named("ec"), KeyProperties.DEFAULT);
         assertListed("transit/keys", "aes", "pair", "rotated");
 
+        fixture.keys().generate("new", KeySpec.named("aes"), KeyProperties.DEFAULT);
+        assertListed("transit/keys", "aes", "new", "pair", "rotated");
+
+        fixture.loggedInOperator().destroy(key("new"), true);
         vault.post("transit/keys/rotated/rotate", "{}").data();
         fixture.loggedInOperator().rename(key("rotated"), "renamed");
         assertListed("transit/keys", "aes", "pair", "renamed");
@@ -79,5 +84,14 @@ class RepeatedListsTest {
 
         assertThat(narrow.list("transit/keys").data().get("keys").valueStream().map(it -> it.asText()))
                 .containsExactly("own");
+    }
+
+    @Test
+    void continuesOverSeveralPages() {
+        List<String> names =
+                IntStream.range(1_000, 2_100).mapToObj(it -> "k" + it).toList();
+        names.forEach(name -> fixture.keys().generate(name, KeySpec.named("aes"), KeyProperties.DEFAULT));
+
+        assertListed("transit/keys", names.toArray(String[]::new));
     }
 }

@@ -95,7 +95,8 @@ public final class ObjectPlacement {
         if (!onToken && drafts.stream().anyMatch(draft -> KeyLimits.areOn(draft.attributes()))) {
             return Outcome.refused(Fault.TEMPLATE_INCONSISTENT);
         }
-        boolean hasHistory = creation.filter(KeyCreation::hasHistory).isPresent();
+        boolean mayListFewer =
+                creation.filter(it -> it.hasHistory() || it.basis().isPresent()).isPresent();
         Sealer sealer = onToken ? transit : kept;
         List<NewObject> objects = IntStream.range(0, drafts.size())
                 .mapToObj(i -> sealed(
@@ -107,7 +108,7 @@ public final class ObjectPlacement {
         Outcome<Result> result = onToken && creation.isPresent()
                 ? storeKey(call, scope, objects, creation.get())
                 : sessionOf(scope).flatMap(session -> store(call, session, objects, onToken));
-        return result.flatMap(made -> made instanceof Result.Objects(List<ObjectHandle> first) && hasHistory
+        return result.flatMap(made -> made instanceof Result.Objects(List<ObjectHandle> first) && mayListFewer
                         ? Outcome.done(first)
                         : handles(made, drafts.size()))
                 .map(handles -> named(call, handles, drafts));
