@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
@@ -61,9 +63,14 @@ final class AdminAnswers {
             "backup schedule",
             "cluster key status");
 
+    private static final Set<String> SETTINGS = Set.of("kms-secret-defaults", "kms-disable-upsert");
+    private static final Set<String> NO_OBJECTS = Set.of("kms-secret-defaults", "kms-disable-upsert", "orders");
+
     private final Map<String, JsonNode> answers = new LinkedHashMap<>();
+    private final String token;
 
     AdminAnswers(OldCluster cluster, OldAdmin admin) throws IOException {
+        this.token = cluster.nodes().token();
         List<String> commands = new ArrayList<>(OF_CLUSTER);
         Stream.of("key list --all", "key list --all --objects", "key limit show limited", "key limit show exhausted")
                 .forEach(command -> commands.add(command + cluster.inToken()));
@@ -103,7 +110,7 @@ final class AdminAnswers {
 
     /** The same after the upgrade, which changes what the changelog announces. */
     void assertUpgradedFrom(Program admin) {
-        assertFrom(admin, AdminAnswers::expected);
+        assertFrom(command -> withoutValueless(admin.json(command)), this::expected);
     }
 
     private void assertFrom(Program admin, BiFunction<String, JsonNode, JsonNode> expected) {
@@ -117,15 +124,44 @@ final class AdminAnswers {
                                 .isEmpty())));
     }
 
-    /** The key whose deletion is scheduled was active, and is restricted now. */
-    private static JsonNode expected(String command, JsonNode before) {
-        JsonNode answer = before.deepCopy();
+    /** A key whose deletion is scheduled is restricted now, and what stood for something else is no object. */
+    private JsonNode expected(String command, JsonNode before) {
+        JsonNode answer = withoutValueless(before.deepCopy());
+        Set<String> gone = command.contains("--objects") ? NO_OBJECTS : SETTINGS;
+        removeRows(answer, row -> gone.contains(row.path("label").asText()));
+        answer.findParents("privateObjects").stream()
+                .filter(it -> it.path("label").asText().equals(token))
+                .forEach(it -> Stream.of("objects", "privateObjects")
+                        .forEach(count ->
+                                ((ObjectNode) it).put(count, it.path(count).asInt() - SETTINGS.size())));
         answer.findParents("state").stream()
-                .filter(it ->
-                        command.contains(" doomed ") || it.path("name").asText().equals("doomed"))
+                .filter(it -> command.contains(" doomed ") || it.hasNonNull("deletionAt"))
                 .filter(it -> it.path("state").asText().equals("active") && !command.contains("--objects"))
                 .forEach(it -> ((ObjectNode) it).put("state", "restricted"));
         return answer;
+    }
+
+    /** {@link ValuelessContent} compares these through their own APIs. */
+    private static JsonNode withoutValueless(JsonNode answer) {
+        removeRows(answer, row -> {
+            String label = row.path("label").asText();
+            return row.path("kind").asText().equals("pending-import")
+                    || label.endsWith(".import")
+                    || (label.startsWith(ValuelessContent.FOLDER) && !label.endsWith(".v1"));
+        });
+        return answer;
+    }
+
+    private static void removeRows(JsonNode list, Predicate<JsonNode> isRemoved) {
+        for (JsonNode rows : List.of(list, list.path("keys"), list.path("objects"))) {
+            if (rows instanceof ArrayNode array) {
+                int before = array.size();
+                array.removeIf(isRemoved);
+                if (list.path("total").isInt()) {
+                    ((ObjectNode) list).put("total", list.path("total").asInt() - before + array.size());
+                }
+            }
+        }
     }
 
     private static Set<String> ignored(String command) {

@@ -67,6 +67,7 @@ class ReleaseUpgradeIT {
                 new VaultContent(shop),
                 new AwsContent(shop),
                 new AzureContent(shop),
+                new ValuelessContent(shop),
                 new KeyRulesContent(cluster, oldAdmin, shop));
         // Applications come first, because the rules for keys make every later grant wait for approval.
         everything = Stream.concat(
