@@ -82,7 +82,8 @@ public enum KeyRefusal implements Reason.WithFault {
     TOO_LARGE_TO_DESTROY("The key has too many versions and copies for one change. Destroy some old versions first."),
     NOT_AMONG_DELETED(
             Fault.OBJECT_HANDLE_INVALID, "The token keeps no such deleted key. It was erased, or has been undeleted."),
-    UNDELETE_KEY_FIRST("This is an earlier version or a copy of a key that was deleted too. Undelete that key first."),
+    UNDELETE_KEY_FIRST(
+            "This is an earlier version, a copy or an alias of a key that was deleted too. Undelete that key first."),
     CANNOT_NEED_APPROVAL("Only a secret or private key can require approval. For a copy, require it for the original,"
             + " or generate a new key."),
     LIMIT_ON_COPY("This object counts under the limits of its key. Change them on the current version of that key."),

@@ -64,7 +64,8 @@ final class OpenApi {
             Map.entry(TokenHeaders.PUBLIC_ONLY, "Do not log in, and see only public objects."),
             Map.entry(
                     "Idempotency-Key",
-                    "A repetition with this key is not made again: at the same node, and for changes of keys at any node."),
+                    "A repetition with this key is not made again: at the same node, and for changes of keys at any node."
+                            + " Another request with this key gets the status 422 (key-reused)."),
             Map.entry("Idempotency-Attempt", "1 at first. A repetition with a higher number is never executed."));
 
     private final SourceDocumentation javadoc;

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.craton.hsm.actors.edge.InMemoryNode;
 import io.craton.hsm.audit.MemoryTrail;
 import io.craton.hsm.core.audit.Actor;
+import io.craton.hsm.core.audit.AuditAction;
 import io.craton.hsm.core.audit.AuditEntry;
 import io.craton.hsm.core.audit.Authentication;
+import io.craton.hsm.core.id.ObjectHandle;
+import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.object.rules.KeyPolicy;
 import io.craton.hsm.kms.KmsFixture;
 import io.craton.hsm.kms.KmsResponse;
@@ -114,6 +117,19 @@ class RequestRecordsTest {
         assertThat(record.act().value("reason")).contains("not-found-or-not-granted");
         assertThat(record.act().value("key_name"))
                 .hasValueSatisfying(it -> assertThat(it.toString()).contains(key));
+    }
+
+    @Test
+    void recordsTheDestructionOfASecretsLatestVersionAsThat() {
+        String secret = newSecret();
+        ObjectHandle version =
+                fixture.keys().find(KeySelector.secret(secret)).main().handle();
+
+        AuditEntry record = onlyRecordOf(() -> vault("keeper", "destroy/" + secret, "{\"versions\":[1]}"));
+
+        assertThat(record.result()).isEqualTo(AuditEntry.SUCCESS);
+        assertThat(record.act().name()).isEqualTo("DestroyKey");
+        assertThat(record.act().value("objects")).contains(new AuditAction.Handles(List.of(version)));
     }
 
     @Test

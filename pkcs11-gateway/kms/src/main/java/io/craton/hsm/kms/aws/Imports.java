@@ -146,7 +146,9 @@ final class Imports {
         Optional<Integer> version = isRotation
                 ? steps.stage(key.withMaterial().key(), key.spec().spec, value)
                 : steps.complete(key.key(), key.spec().spec, value, it -> meant.orElse(it) == it);
-        String rotation = key.hasArnPerVersion() ? "" : " To rotate the key, use the ImportType NEW_KEY_MATERIAL.";
+        String rotation = key.hasArnPerVersion() || !key.key().current().hasValue()
+                ? ""
+                : " To rotate the key, use the ImportType NEW_KEY_MATERIAL.";
         return version.map(it -> new Material(call.arn(key), key.materialId(it)))
                 .orElseThrow(() -> AwsError.INCORRECT_KEY_MATERIAL.because("The key material is not of the type "
                         + key.spec()

@@ -11,16 +11,19 @@ import io.craton.hsm.core.fault.Refusal;
 import io.craton.hsm.core.hsm.HsmRequest;
 import io.craton.hsm.core.id.ObjectHandle;
 import io.craton.hsm.core.key.Key;
+import io.craton.hsm.core.key.KeyChange;
 import io.craton.hsm.core.key.KeyEdit;
 import io.craton.hsm.core.key.KeyProperties;
 import io.craton.hsm.core.key.KeySelector;
 import io.craton.hsm.core.key.KeySpec;
+import io.craton.hsm.core.key.KeyTarget;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.limit.LimitChange;
 import io.craton.hsm.core.limit.LimitedOperation;
 import io.craton.hsm.core.object.AttributeType;
 import io.craton.hsm.core.object.Attributes;
 import io.craton.hsm.core.object.Template;
+import io.craton.hsm.keys.KeyService;
 import io.craton.hsm.keys.token.TokenObject;
 import io.craton.hsm.keys.use.KeyEstablishment;
 import io.craton.hsm.kms.KmsFixture;
@@ -98,6 +101,32 @@ class AwsImportTest {
                 .isInstanceOf(Refusal.class);
         importValue(parameters, VALUE).ok();
         assertThat(objectsLabelled("k")).isEqualTo(imported);
+    }
+
+    @Test
+    void letsAnOperatorUndeleteAKeyWithoutItsValueAndThenItsAlias() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        importValue(parameters, VALUE).ok();
+        String ciphertext = client.encrypt("k").text("CiphertextBlob");
+        client.alias("CreateAlias", "k-alias", "k").ok();
+        client.on("k", "DeleteImportedKeyMaterial").ok();
+        KeyService operator = fixture.loggedInOperator();
+        Key alias = operator.find(KeySelector.name("k-alias"));
+        Key key = pending("k");
+        KeyChange undelete = new KeyChange.Undelete(Optional.empty());
+        operator.destroy(alias, true);
+        operator.destroy(key, true);
+
+        assertThatThrownBy(() -> operator.change(KeyTarget.of(alias), undelete))
+                .hasMessageContaining("Undelete that key first");
+        operator.change(KeyTarget.of(key), undelete);
+        operator.change(KeyTarget.of(alias), undelete);
+
+        assertThat(client.state("alias/k-alias")).isEqualTo("PendingImport");
+        importValue(parameters, new byte[32]).fails("IncorrectKeyMaterial");
+        importValue(parameters, VALUE).ok();
+        assertThat(client.call("Decrypt", "'CiphertextBlob':'%s'", ciphertext).bytes("Plaintext"))
+                .isEqualTo(DATA);
     }
 
     private List<ObjectHandle> objectsLabelled(String label) {
@@ -463,7 +492,7 @@ class AwsImportTest {
         importValue(parameters, VALUE).fails("ExpiredImportToken");
         // A planted key that can decrypt would reveal the material.
         fixture.keys().generate(wrappingKey.name(), KeySpec.named("rsa-2048"), KeyProperties.DEFAULT);
-        prepare(client, "k", OAEP).fails("AlreadyExists");
+        prepare(client, "k", OAEP).fails("KMSInvalidState", "Have an operator destroy it");
     }
 
     static Reply announce(AwsClient client, String name, String fields, String algorithm) {

@@ -21,7 +21,7 @@ public final class KeyWording {
         String noun = main.is(ObjectClass.CERTIFICATE)
                 ? "the certificate "
                 : main.is(ObjectClass.DATA)
-                        ? "the secret "
+                        ? version.main().aliasOf().isPresent() ? "the alias " : "the secret "
                         : main.isKey() || version.isLocked() ? "the key " : "the object ";
         return noun + Wording.key(version.label(), version.id().toHex(), handle(version.handle()), version.isLocked());
     }

@@ -66,12 +66,14 @@ public record DeferredImport(KeyService keys, String name) {
             return new TransportKeys(keys)
                     .generate(wrappingLabel(mechanism, bits), bits, restrictions(mechanism), creation);
         } catch (Refusal refusal) {
+            if (!refusal.is(KeyRefusal.NAME_TAKEN)) {
+                throw refusal;
+            }
             // A simultaneous request may have generated it.
-            return kept(Optional.of(refusal)
-                    .filter(it -> it.is(KeyRefusal.NAME_TAKEN))
-                    .flatMap(_ -> asWrappingKey(
-                            keys.lookUp(KeySelector.name(wrappingLabel(mechanism, bits))), mechanism, bits))
-                    .orElseThrow(() -> refusal));
+            String label = wrappingLabel(mechanism, bits);
+            Key holder = keys.lookUp(KeySelector.name(label)).orElseThrow(() -> refusal);
+            return kept(
+                    asWrappingKey(Optional.of(holder), mechanism, bits).orElseThrow(() -> TransportKeys.notOwn(label)));
         }
     }
 

@@ -101,6 +101,12 @@ public record TransportKeys(KeyService keys) {
         return key.matches(OWN);
     }
 
+    /** The refusal of another key that has the label of a wrapping key. */
+    static Refusal notOwn(String label) {
+        return Refusal.conflict("The key " + Wording.quote(label) + " was not generated as a transport key, or was"
+                + " restored from a backup. Have an operator destroy it, and request the wrapping key again.");
+    }
+
     /** Imports what is wrapped for this version. Any other kind of key could decrypt that, or have a known value. */
     public WrappedImport imports(Key.Version version) {
         if (!isOwn(keys.object(version.handle()).attributes())) {

@@ -47,8 +47,7 @@ public record WrappingKey(KeyService keys) {
 
     private static TokenObject checked(TokenObject key) {
         if (!TransportKeys.isOwn(key.attributes())) {
-            throw Refusal.conflict("The key \"" + LABEL + "\" was not generated as a transport key, or was restored"
-                    + " from a backup. Have an operator destroy it, and request the wrapping key again.");
+            throw TransportKeys.notOwn(LABEL);
         }
         return key;
     }

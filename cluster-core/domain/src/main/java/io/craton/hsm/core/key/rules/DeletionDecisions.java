@@ -62,13 +62,11 @@ public record DeletionDecisions(TokenKeys keys) {
                 : new Decision.Accepted<>(removing(all, by).toList(), new Result.Objects(all));
     }
 
-    /** The events for exactly these objects. Nothing is kept of a lone alias, or of a version without a value. */
+    /** The events for exactly these objects. */
     Stream<TokenEvent> removing(List<ObjectHandle> objects, Optional<UserAndTime> by) {
         TokenState state = keys.state();
         long keptMillis = TimeUnit.DAYS.toMillis(state.policy().keepDeletedDays());
-        boolean hasValue = objects.stream()
-                .anyMatch(object -> keys.part(object).map(keys::isObject).orElse(true));
-        if (by.isEmpty() || keptMillis == 0 || !hasValue) {
+        if (by.isEmpty() || keptMillis == 0) {
             return Stream.of(new TokenEvent.PartsDestroyed(objects));
         }
         Deletion deletion = new Deletion(

@@ -71,10 +71,7 @@ public record OverlapDecisions(TokenKeys keys) {
 
     private Stream<TokenEvent> postponing(LateUse use) {
         StateChange end = use.end();
-        List<ObjectHandle> parts = keys.keysOf(use.version())
-                .filter(it ->
-                        keys.state().lifecycles().states().of(it).scheduledEnd().equals(Optional.of(end)))
-                .toList();
+        List<ObjectHandle> parts = keys.endingWith(use.version(), end);
         UserAndTime later =
                 new UserAndTime(end.by().user(), use.last().atMillis() + Overlap.DEFAULT.millis() + STEP_MILLIS);
         return parts.isEmpty()

@@ -193,14 +193,6 @@ final class PromotionDecisions {
         Part main = previous.parts().getFirst();
         return state.lifecycles().states().of(main.handle()).scheduledEnd().stream()
                 .map(end -> new TokenEvent.KeyStatesChanged(
-                        keys.keysOf(main.handle())
-                                .filter(each -> state.lifecycles()
-                                        .states()
-                                        .of(each)
-                                        .scheduledEnd()
-                                        .equals(Optional.of(end)))
-                                .toList(),
-                        end,
-                        StateChange.Effect.CANCELLED_END));
+                        keys.endingWith(main.handle(), end), end, StateChange.Effect.CANCELLED_END));
     }
 }

@@ -350,19 +350,15 @@ final class RotationDecisions {
         boolean isDestroyable = ObjectRules.destroyable(main.attributes()).isDone();
         List<ObjectHandle> gone = List.of(main.handle());
         Rotation step = Rotation.replacing(current, successor, clock.millis());
+        // A version without a value lives on in its successor.
+        Optional<UserAndTime> deleter = Optional.of(new UserAndTime(access.by().user(), clock.millis()))
+                .filter(_ -> keys.versionOf(main.handle()).hasValue());
         return access.refusal(gone, Right.DESTROY)
                 .or(() -> keys.loss(main.handle(), true, access.by().user().isOperator())
                         .map(Decision::<TokenEvent>refused))
                 .or(() -> keys.protection(gone, access.by().user()).map(Decision::<TokenEvent>refused))
                 .orElseGet(() -> main.is(ObjectClass.DATA) && isDestroyable
-                        ? rules.written(
-                                step,
-                                created,
-                                new DeletionDecisions(keys)
-                                        .removing(
-                                                gone,
-                                                Optional.of(new UserAndTime(
-                                                        access.by().user(), clock.millis()))))
+                        ? rules.written(step, created, new DeletionDecisions(keys).removing(gone, deleter))
                         : Decision.refused(KeyRefusal.NOT_DESTROYABLE));
     }
 }

@@ -125,22 +125,25 @@ record SecretDecisions(KeyTransaction transaction, KeyCommand.ChangeSecret comma
     }
 
     private Outcome<Result> add(ObjectHandle current, Staging staging, List<KeyEdit> edits) {
-        if (command.objects().isEmpty() || !transaction.access().permits(Right.CREATE, current)) {
-            return Outcome.refused(KeyRefusal.CREATION_NOT_GRANTED);
-        }
         VersionOptions options = new VersionOptions(keys().versionOf(current).number(), 0, staging, edits);
-        KeyCommand.AddVersion addition = new KeyCommand.AddVersion(
-                command.by(), current, Optional.of(options), Optional.empty(), command.objects());
-        Outcome<Result> outcome = transaction.addVersion(current, addition);
-        if (staging == Staging.REPLACE && outcome.isRefused(KeyRefusal.NOT_GRANTED)) {
-            return Outcome.refused(KeyRefusal.REPLACEMENT_NOT_GRANTED);
-        }
-        return outcome.map(added -> {
+        return store(current, options).map(added -> {
             List<ObjectHandle> objects = KeyTransaction.objectsOf(added);
             int number = keys().versionOf(objects.getFirst()).number();
             transaction.report(new KeyReport.Added(current, options, number, objects));
             return added;
         });
+    }
+
+    private Outcome<Result> store(ObjectHandle current, VersionOptions options) {
+        if (command.objects().isEmpty() || !transaction.access().permits(Right.CREATE, current)) {
+            return Outcome.refused(KeyRefusal.CREATION_NOT_GRANTED);
+        }
+        KeyCommand.AddVersion addition = new KeyCommand.AddVersion(
+                command.by(), current, Optional.of(options), Optional.empty(), command.objects());
+        Outcome<Result> outcome = transaction.addVersion(current, addition);
+        return options.staging() == Staging.REPLACE && outcome.isRefused(KeyRefusal.NOT_GRANTED)
+                ? Outcome.refused(KeyRefusal.REPLACEMENT_NOT_GRANTED)
+                : outcome;
     }
 
     /**
@@ -165,10 +168,17 @@ record SecretDecisions(KeyTransaction transaction, KeyCommand.ChangeSecret comma
     }
 
     private Outcome<Result> destroy(ObjectHandle version) {
-        return keys().versionOf(version).stage() == Key.Stage.CURRENT
-                ? add(version, Staging.REPLACE, List.of())
-                        .flatMap(added -> transaction.withoutValue(added, Key.Content.REMOVED))
-                : transaction.apply(version, new KeyChange.Destroy(false));
+        KeyChange.Destroy destruction = new KeyChange.Destroy(false);
+        VersionRecord destroyed = keys().versionOf(version);
+        if (destroyed.stage() != Key.Stage.CURRENT) {
+            return transaction.apply(version, destruction);
+        }
+        return store(version, new VersionOptions(destroyed.number(), 0, Staging.REPLACE, List.of()))
+                .flatMap(added -> transaction.withoutValue(added, Key.Content.REMOVED))
+                .map(added -> {
+                    transaction.report(new KeyReport.Changed(version, destruction, List.of(version)));
+                    return added;
+                });
     }
 
     private KeyConstraints defaults() {

@@ -17,6 +17,7 @@ import io.craton.hsm.core.lifecycle.KeyHold;
 import io.craton.hsm.core.lifecycle.KeyState;
 import io.craton.hsm.core.lifecycle.KeyStates;
 import io.craton.hsm.core.lifecycle.KeyValidity;
+import io.craton.hsm.core.lifecycle.StateChange;
 import io.craton.hsm.core.lifecycle.StateRecord;
 import io.craton.hsm.core.lifecycle.VersionConstraints;
 import io.craton.hsm.core.object.AttributeType;
@@ -538,6 +539,14 @@ public final class TokenKeys {
     List<Part> read(List<StoredObject> objects) {
         return objects.stream()
                 .flatMap(object -> reader.read(object).map(it -> new Part(object.handle(), it)).stream())
+                .toList();
+    }
+
+    /** The keys of a version for which this end is scheduled. */
+    List<ObjectHandle> endingWith(ObjectHandle main, StateChange end) {
+        return keysOf(main)
+                .filter(it ->
+                        state().lifecycles().states().of(it).scheduledEnd().equals(Optional.of(end)))
                 .toList();
     }
 }

@@ -98,7 +98,10 @@ record Undeletion(KeyTransaction transaction) {
                 && record.version()
                         .filter(it -> it.stage() != Key.Stage.CURRENT)
                         .isPresent();
+        boolean lacksTarget = before.deletedPart(main).aliasOf().stream()
+                .anyMatch(uid -> before.withUid(Octets.utf8(uid)).findAny().isEmpty());
         if (lacksKey
+                || lacksTarget
                 || objects.stream()
                         .flatMap(it -> recordOf(it).original().stream())
                         .anyMatch(it -> !objects.contains(it) && !exists(it))) {

@@ -105,6 +105,9 @@ final class DeletedKeyResource {
     }
 
     private static String what(Key.Part main) {
+        if (main.aliasOf().isPresent()) {
+            return "alias";
+        }
         String kind = main.kind() == NameKind.SECRET
                 ? "secret"
                 : main.attributes()

@@ -32,16 +32,22 @@ class OnboardingTest {
     /** Onboards an application that exists for AWS with {@link #GRANT}. */
     private static Onboarding.Registered repeat(String clients, String description, String grant, long expiresMillis)
             throws IOException {
-        return repeat(ApplicationEntry.State.ACTIVE, clients, description, grant, expiresMillis);
+        return repeat(ApplicationEntry.State.ACTIVE, List.of("aws"), clients, description, grant, expiresMillis);
     }
 
     private static Onboarding.Registered repeat(
-            ApplicationEntry.State state, String clients, String description, String grant, long expiresMillis)
+            ApplicationEntry.State state,
+            List<String> interfaces,
+            String clients,
+            String description,
+            String grant,
+            long expiresMillis)
             throws IOException {
         Credential key = new Credential.Generated(SecretKind.ACCESS_KEY, ID, Octets.EMPTY, expiresMillis);
         ClientSettings settings = ClientSettingsReader.of(
                 "",
-                ClientSettingsTest.application(Set.of(ApplicationInterface.AWS), List.of(key), ClientProfile.NONE),
+                ClientSettingsTest.application(
+                        Set.of(ApplicationInterface.AWS, ApplicationInterface.VAULT), List.of(key), ClientProfile.NONE),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -52,7 +58,7 @@ class OnboardingTest {
                 "Shop",
                 ClientProfile.NONE.text(),
                 state,
-                List.of("aws"),
+                interfaces,
                 List.of(new ApplicationEntry.Rule(key.text(), "")),
                 List.of(),
                 List.of(),
@@ -75,6 +81,19 @@ class OnboardingTest {
     }
 
     @Test
+    void namesAnInterfaceThatTheCredentialDoesNotServe() throws IOException {
+        List<String> interfaces = ClientKind.interfacesOf(ClientKind.parseAll(List.of("aws", "vault")));
+
+        assertThat(repeat(ApplicationEntry.State.ACTIVE, interfaces, "aws,vault", "Shop", GRANT, Long.MAX_VALUE)
+                        .hints())
+                .filteredOn(it -> it.contains("does not work yet"))
+                .singleElement()
+                .asString()
+                .startsWith("Vault")
+                .contains("credential create");
+    }
+
+    @Test
     void theSameRequestChangesNothing() throws IOException {
         assertThat(repeat("aws", "Shop", GRANT, Long.MAX_VALUE).settings()).contains("AWS_REGION");
     }
@@ -86,7 +105,8 @@ class OnboardingTest {
 
     @Test
     void aRevokedApplicationCannotBeOnboardedAgain() {
-        assertThatThrownBy(() -> repeat(ApplicationEntry.State.REVOKED, "aws", "Shop", GRANT, Long.MAX_VALUE))
+        assertThatThrownBy(() ->
+                        repeat(ApplicationEntry.State.REVOKED, List.of("aws"), "aws", "Shop", GRANT, Long.MAX_VALUE))
                 .hasMessageContaining("is revoked");
     }
 

@@ -284,6 +284,15 @@ public final class Onboarding<X extends Exception> {
             throw api.refusal("the application " + plan.name() + " was revoked in the meantime");
         }
         ClientInterface used = plan.client().api();
+        for (ClientKind other : plan.clients()) {
+            String missing = settings.of(other.api()).missing();
+            // The caller is about to create the credential of the first client.
+            if (missing != null && !other.api().secret().equals(used.secret())) {
+                hints.add(other.title() + " does not work yet (" + missing
+                        + "). Add a credential with 'craton-admin application "
+                        + (other.api().secret().isPresent() ? "credential create" : "certificate") + "'.");
+            }
+        }
         if (application.grants().isEmpty()) {
             hints.add("It has no access until you run 'craton-admin application grant'.");
         }
