@@ -59,7 +59,8 @@ public final class KeyViews {
     }
 
     public KeyQuestion.Answer answer(KeyQuestion query) {
-        if (access.loginFault().orElse(null) instanceof Fault fault) {
+        Fault fault = access.loginFault().orElse(null);
+        if (fault != null) {
             return new KeyQuestion.Refused(fault, Optional.empty());
         }
         return switch (query) {

@@ -46,7 +46,7 @@ public final class NameCache {
         return Optional.of(this).filter(_ -> stateStamp == stamp);
     }
 
-    /** @param marks include the handles of all objects that have changed between the two stamps */
+    /** Drops what is marked. The marks include the handles of all objects that have changed between the two stamps. */
     public void follow(long fromStamp, long toStamp, List<Long> marks) {
         if (fromStamp != stamp) {
             clear();

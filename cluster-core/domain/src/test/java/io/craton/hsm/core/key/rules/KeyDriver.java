@@ -91,7 +91,7 @@ public final class KeyDriver {
         return done(new KeyCommand.Apply(requester(by), key, change));
     }
 
-    /** @param value stands for the public key */
+    /** The value stands for the public key. */
     public ObjectHandle create(KeyUser by, String name, String value) {
         return store(by, privateKey(name, value));
     }
