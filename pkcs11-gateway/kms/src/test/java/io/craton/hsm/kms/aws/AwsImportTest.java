@@ -129,6 +129,28 @@ class AwsImportTest {
                 .isEqualTo(DATA);
     }
 
+    @Test
+    void bringsNoDeletedMaterialBackThroughADeletedCopy() throws GeneralSecurityException {
+        Reply parameters = announce(client, "k", "", OAEP);
+        importValue(parameters, VALUE).ok();
+        ObjectHandle original = objectsLabelled("k").getFirst();
+        Template renamed = Template.of(
+                Attributes.builder().putText(AttributeType.LABEL, "copy").build());
+        ObjectHandle copy =
+                fixture.keys().token().inSession(session -> new HsmRequest.CopyObject(session, original, renamed));
+        fixture.keys().destroyObjects(fixture.keys().requireDestroyable(List.of(copy)));
+        client.on("k", "DeleteImportedKeyMaterial").ok();
+        KeyService operator = fixture.loggedInOperator();
+        KeyChange undelete = new KeyChange.Undelete(Optional.empty());
+
+        assertThatThrownBy(() -> operator.change(KeyTarget.of(copy), undelete))
+                .hasMessageContaining("waits for the import");
+
+        importValue(parameters, VALUE).ok();
+        operator.change(KeyTarget.of(copy), undelete);
+        assertThat(objectsLabelled("copy")).containsExactly(copy);
+    }
+
     private List<ObjectHandle> objectsLabelled(String label) {
         return fixture.keys()
                 .token()

@@ -100,12 +100,15 @@ record Undeletion(KeyTransaction transaction) {
                         .isPresent();
         boolean lacksTarget = before.deletedPart(main).aliasOf().stream()
                 .anyMatch(uid -> before.withUid(Octets.utf8(uid)).findAny().isEmpty());
-        if (lacksKey
-                || lacksTarget
-                || objects.stream()
-                        .flatMap(it -> recordOf(it).original().stream())
-                        .anyMatch(it -> !objects.contains(it) && !exists(it))) {
+        List<ObjectHandle> originals = objects.stream()
+                .flatMap(it -> recordOf(it).original().stream())
+                .filter(it -> !objects.contains(it))
+                .toList();
+        if (lacksKey || lacksTarget || !originals.stream().allMatch(this::exists)) {
             return Outcome.refused(KeyRefusal.UNDELETE_KEY_FIRST);
+        }
+        if (!originals.stream().allMatch(before::hasValue)) {
+            return Outcome.refused(KeyRefusal.NO_VALUE);
         }
         if (name.isPresent() && !others.isEmpty()) {
             return Outcome.refused(KeyRefusal.RENAME_WHOLE_KEY);
